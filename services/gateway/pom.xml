@@ -42,6 +42,11 @@
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-processes</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-processes</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -1,6 +1,5 @@
 package health.countersign.lab;
 
-import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.platform.http.JsonTemplates.textAt;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
@@ -8,124 +7,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.command.CommandResult;
-import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.app.consortium.LocalKeyTokenIssuer;
-import health.countersign.app.consortium.LocalTokenScopes;
-import health.countersign.app.consortium.ProgramAddresses;
-import health.countersign.client.Response;
 import health.countersign.client.RestClient;
-import health.countersign.domain.OrganizationId;
-import health.countersign.gateway.GatewaySettings;
-import health.countersign.gateway.GatewayVerticle;
-import health.countersign.platform.VerticleDependencies;
-import health.countersign.platform.operations.HealthCheckRegistry;
-import health.countersign.platform.operations.WallClock;
-import health.countersign.platform.settings.Settings;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
-import org.apache.commons.io.function.Uncheck;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the round trip of X12 claims. A billing office's gateway must pass 837 claim files to a consortium for review,
  * and the claim responses must come back as 835 files.
  */
-class X12ClaimsIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Path EXAMPLES =
-            Path.of("../../services/gateway/src/test/resources/health/countersign/gateway/x12");
-    private static final String BILLING = "billing-office";
-    private static final String GATEWAY = "gateway";
-    private static final String NPI = "http://hl7.org/fhir/sid/us-npi";
-    private static final String PRACTICE =
-            "\"serviceProvider\": {\"identifier\": {\"system\": \"" + NPI + "\", \"value\": \"1234567893\"}}";
-    private static final Map<String, RestClient> CLIENTS = new ConcurrentHashMap<>();
-
-    @TempDir
-    private static Path directory;
-
-    private static CliFixture cli;
-    private static Vertx vertx;
-    private static ConsortiumDirectoryLayout files;
-    private static URI gateway;
-
-    @BeforeAll
-    static void start() throws IOException {
-        cli = CliFixture.start(directory);
-        files = new ConsortiumDirectoryLayout(directory.resolve("data"));
-        vertx = Vertx.vertx();
-        SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-        GatewayVerticle verticle = new GatewayVerticle(
-                settings(), new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
-        vertx.deployVerticle(verticle).await();
-        gateway = URI.create("http://127.0.0.1:" + verticle.port());
-    }
-
-    private static GatewaySettings settings() {
-        String issuer = "countersign-laptop";
-        Path journal = files.organization(new OrganizationId(BILLING)).resolve("gateway");
-        Map<String, Object> auth = Map.of(
-                "audience", BILLING,
-                "issuers",
-                        Map.of(
-                                "local",
-                                Map.of(
-                                        "issuer",
-                                        issuer,
-                                        "jwks",
-                                        files.issuerKeys().toString())),
-                "outbound",
-                        Map.of(
-                                "local",
-                                Map.of(
-                                        "issuer",
-                                        issuer,
-                                        "key",
-                                        files.issuerKey().toString())));
-        Map<String, Object> x12 = Map.of(
-                "zone", "America/Chicago",
-                "providers", Map.of("1122334455", "hospital-b"),
-                "folder", directory.resolve("claims").toString(),
-                "settle", "100ms",
-                "remittances", "1s");
-        return Settings.of(
-                GatewaySettings.class,
-                Map.of(
-                        "management", Map.of("port", 0),
-                        "http", Map.of("port", 0),
-                        "auth", auth,
-                        "organization", BILLING,
-                        "service", address(BILLING).toString(),
-                        "journal", Map.of("directory", journal.toString(), "key", "k".repeat(32)),
-                        "delivery", Map.of("longest-pause", "1s"),
-                        "x12", x12));
-    }
-
-    @AfterAll
-    static void stop() {
-        CLIENTS.clear(); // Failsafe retries failed tests in the same JVM, and a retry must not reuse closed clients.
-        vertx.close().await();
-        cli.close();
-    }
-
+class X12ClaimsIT extends X12GatewayTestBase {
     @Test
     void fileBecomesApprovedClaimsAndResponseBecomesRemittance() throws IOException {
         String elena = patient("hospital-a", "MRN-1001", "1975-04-03", "Muñoz", "Elena");
@@ -149,6 +48,10 @@ class X12ClaimsIT {
         assertThat(answers.resolve("professional.837.835")).doesNotExist();
         JsonObject claim = claims("hospital-a", "P-1001", 1).get(0);
         assertThat(claim.encode()).contains("\"encounter\":[{\"reference\":\"Encounter/" + visit + "\"}]");
+        assertThat(Base64.getDecoder().decode(claim.encode().replaceAll(".*\"data\":\"([^\"]+).*", "$1")))
+                .asString(StandardCharsets.UTF_8)
+                .contains("CLM*P-1001*")
+                .doesNotContain("P-1002", "LINDQVIST");
         assertThat(changes(GATEWAY, "BATCH-0310")).hasSize(2);
         assertThat(changes(BILLING, "000004711")).hasSize(2).allSatisfy(X12ClaimsIT::assertApprovedWithoutRemark);
 
@@ -182,7 +85,11 @@ class X12ClaimsIT {
         eventually(() -> {
             assertThat(in).isEmptyDirectory();
             assertThat(outputFiles(".999")).singleElement().asString().contains("AK1*HC*4712*005010X223A2~");
-            assertThat(outputFiles(".277")).singleElement().asString().contains("TRN*2*I-2001~");
+            assertThat(outputFiles(".277"))
+                    .filteredOn(text -> !text.contains("payer-rejected"))
+                    .singleElement()
+                    .asString()
+                    .contains("TRN*2*I-2001~");
             assertThat(outputFiles(".rejected")).containsExactly("no claims");
             assertThat(outputFiles(".835"))
                     .filteredOn(text -> text.contains("CLP*I-2001*1*9400*7000*"))
@@ -263,6 +170,13 @@ class X12ClaimsIT {
                         .toJsonObject()
                         .getString("status"))
                 .isEqualTo("cancelled");
+        assertThat(claims(BILLING, "R", 2))
+                .filteredOn(claim -> !claim.getString("id").equals(currentClaim))
+                .singleElement()
+                .asString()
+                .contains("replaced");
+        Path again = edit(claim("R", "7", "120", "REF*F8*UNKNOWN~"), "000000077", "000000079");
+        assertThat(submitUntilDecided(again).text()).contains("refused", "claim-voided");
     }
 
     @Test
@@ -298,164 +212,93 @@ class X12ClaimsIT {
         }
     }
 
-    private static void assertApprovedWithoutRemark(JsonObject change) {
-        assertThat(change.getString("state")).isEqualTo("committed");
-        assertThat(objects(change.getJsonArray("approvals")))
-                .isNotEmpty()
-                .allSatisfy(approval -> assertThat(approval.getJsonArray("remarks", new JsonArray()))
-                        .isEmpty());
+    @Test
+    void findsPatientByMemberIdAndChecksCoverageAndPayer() throws IOException {
+        String patient = patient("hospital-a", "MRN-COVERED", "1975-04-03");
+        visit("hospital-a", patient, "2026-03-09T08:00:00-05:00", PRACTICE);
+        String id = until(
+                        () -> Optional.ofNullable(textAt(
+                                get("insurer", "/fhir/Patient?identifier=MRN-COVERED")
+                                        .json(),
+                                "/entry/0/resource/id")),
+                        Optional::isPresent)
+                .orElseThrow();
+        write("insurer", "Coverage", "ended", """
+                "status": "active", "subscriberId": "W48151623", "beneficiary": {"reference": "Patient/%s"},
+                "payor": [{"identifier": {"value": "60054"}}], "period": {"end": "2026-01-31"}
+                """.formatted(id));
+
+        CommandResult byMember = submitUntilDecided(edit(claim("M", "1", "100", ""), "MI*W1", "MI*W48151623"));
+        submit(edit(claim("COVERED", "1", "100", ""), "PI*60054", "PI*99887"));
+
+        assertThat(byMember.text()).contains("delivered", "warning: coverage-not-in-force");
+        assertThat(changes(BILLING, "M").toString()).contains("coverage-not-in-force");
+        awaitReason("COVERED", "payer-unknown");
+        assertThat(changes(BILLING, "COVERED")).isEmpty();
+
+        patient("hospital-a", "MRN-SISTER", "1975-04-03", "Example", "Britt");
+        submit(edit(claim("SISTER", "1", "100", ""), "MI*W1", "MI*W48151623"));
+        awaitReason("SISTER", "patient-unknown");
     }
 
-    /** Writes a file with one claim, for the patient with the identifier {@code MRN-<number>}. */
-    private static Path claim(String number, String frequency, String charge, String more) throws IOException {
-        String set = """
-                ST*837*0001*005010X222A1~BHT*0019*00*B77*20260310*1745*CH~
-                HL*1**20*1~NM1*85*2*LAKESIDE FAMILY PRACTICE*****XX*1234567893~
-                HL*2*1*22*0~SBR*P*18~NM1*IL*1*EXAMPLE*ANN****MI*W1~DMG*D8*19750403*F~NM1*PR*2*PRAIRIE*****PI*60054~
-                CLM*%1$s*%3$s***11:B:%2$s*Y*A*Y*Y~REF*EA*MRN-%1$s~%4$sHI*ABK:J069~
-                LX*1~SV1*HC:99213*%3$s*UN*1***1~DTP*472*D8*20260309~
-                """.formatted(number, frequency, charge, more);
-        return Files.writeString(directory.resolve(UUID.randomUUID() + ".txt"), """
-                ISA*00**00**ZZ*LAKESIDE*ZZ*COUNTERSIGN*260310*1745*^*00501*000000077*0*P*:~
-                GS*HC*LAKESIDE*COUNTERSIGN*20260310*1745*77*X*005010X222A1~
-                %sSE*%d*0001~GE*1*77~IEA*1*000000077~
-                """.formatted(
-                        set, set.chars().filter(each -> each == '~').count() + 1));
-    }
-
-    private static CommandResult submit(Path file, String... more) {
-        List<String> words = new ArrayList<>(List.of("submit", file.toString()));
-        words.addAll(List.of(more));
-        return cli.run(words.toArray(String[]::new));
-    }
-
-    private static CommandResult submitUntilDecided(Path file) {
-        return until(() -> submit(file), commandResult -> commandResult.exit() != 4);
-    }
-
-    private static JsonObject awaitReason(String number, String reason) {
-        return until(
-                () -> objects(get(GATEWAY, "/v1/messages").body().toJsonObject().getJsonArray("messages")).stream()
-                        .filter(message -> message.getJsonArray("numbers").contains(number))
-                        .findFirst()
-                        .orElseGet(JsonObject::new),
-                message -> message.getString("reason", "").startsWith(reason));
-    }
-
-    private static String patient(String author, String number, String birthDate) {
-        return patient(author, number, birthDate, "Example", "Ann");
-    }
-
-    /** Submits a Patient whose resource id includes the name of the submitting organization, and returns that id. */
-    private static String patient(String author, String number, String birthDate, String family, String given) {
-        return write(author, "Patient", number.replace("MRN", author + "-" + given), """
-                "identifier": [{"system": "https://%s.example/mrn", "value": "%s"}], "birthDate": "%s",
-                "name": [{"family": "%s", "given": ["%s"]}]
-                """.formatted(
-                        author, number, birthDate, family, given));
-    }
-
-    /**
-     * Submits a finished Encounter for the patient.
-     *
-     * @param period a start time, or {@code start/end}
-     */
-    private static String visit(String author, String patient, String period, String provider) {
-        String id = "v" + UUID.randomUUID().toString().substring(0, 8);
-        String[] times = period.split("/", -1);
-        return write(author, "Encounter", id, """
-                "status": "finished", "class": {"code": "AMB"}, "subject": {"reference": "Patient/%s"},
-                "period": {"start": "%s", "end": "%s"}, %s
-                """.formatted(patient, times[0], times[times.length - 1], provider));
-    }
-
-    private static void respondToClaim(JsonObject claim, String paid) {
-        String number = claim.getJsonArray("identifier").getJsonObject(0).getString("value");
-        write("insurer", "ClaimResponse", UUID.randomUUID().toString(), """
-                "identifier": [{"value": "PM-%s"}], "status": "active", "type": %s, "use": "claim", "patient": %s,
-                "created": "2026-03-20", "insurer": {"display": "Prairie Mutual"}, "outcome": "complete",
-                "request": {"reference": "Claim/%s"},
-                "payment": {"type": {"text": "complete"}, "amount": {"value": %s, "currency": "USD"}}
-                """.formatted(
-                        number, claim.getValue("type"), claim.getValue("patient"), claim.getValue("id"), paid));
-    }
-
-    private static String write(String author, String type, String id, String fields) {
-        Buffer bundle = Buffer.buffer("""
-                {"resourceType": "Bundle", "type": "batch", "entry": [{"request": {"method": "PUT", "url": "%1$s/%2$s"},
-                 "resource": {"resourceType": "%1$s", "id": "%2$s", %3$s}}]}
-                """.formatted(type, id, fields));
-        String response = until(
-                () -> client(author)
-                        .post("/fhir", bundle, Map.of())
-                        .await()
-                        .body()
-                        .toString(),
-                text -> !text.matches("(?s).*\"status\":\"(202|50).*"));
-        assertThat(response).containsPattern("\"status\":\"20[01]");
-        if (!type.equals("ClaimResponse")) {
-            String change = response.replaceAll("(?s).*/_history/([0-9a-f]{64}).*", "$1");
-            for (String other : List.of(BILLING, "hospital-a", "hospital-b")) {
-                until(() -> "committed"
-                        .equals(get(other, "/v1/proposals/" + change)
-                                .body()
-                                .toJsonObject()
-                                .getString("state")));
-            }
+    @Test
+    void remittanceHasTheWholeCheckAndBothSidesSeeAnUnexplainedDifference() throws IOException {
+        for (String number : List.of("J1", "J2")) {
+            respond(billNewPatient(number, ""), """
+                    "outcome": "complete", "payment": {"type": {"text": "complete"}, "amount": {"value": 60},
+                    "identifier": {"value": "CHECK-J"}}
+                    """);
         }
-        return id;
+
+        eventually(() -> {
+            String advice = get(GATEWAY, "/v1/remittances?number=J1").body().toString();
+            assertThat(advice)
+                    .contains("BPR*I*120*", "CLP*J1*", "CLP*J2*")
+                    .isEqualTo(get(GATEWAY, "/v1/remittances?number=J2").body().toString());
+        });
+        assertThat(textAt(get(GATEWAY, "/v1/remittances?number=J1&format=json").json(), "/notices/0/reason"))
+                .contains("answer-unexplained", "40.00");
+        assertThat(changes("insurer", "PM-J1").toString()).contains("answer-unexplained");
     }
 
-    private static List<JsonObject> claims(String organization, String number, int count) {
-        return until(
-                () -> objects(get(organization, "/fhir/Claim?identifier=" + number)
-                                .body()
-                                .toJsonObject()
-                                .getJsonArray("entry", new JsonArray()))
-                        .stream()
-                        .map(entry -> entry.getJsonObject("resource"))
-                        .filter(resource -> resource.getString("resourceType").equals("Claim"))
-                        .toList(),
-                claims -> claims.size() == count);
+    @Test
+    void payersRejectionReachesTheOffice() throws IOException {
+        respond(billNewPatient("E", ""), "\"outcome\": \"error\", \"disposition\": \"Unknown member\"");
+
+        eventually(() -> assertThat(outputFiles(".payer.277"))
+                .singleElement()
+                .asString()
+                .contains("TRN*2*E~", "STC*A3:21*", "Unknown member"));
+        assertThat(submit(
+                                claim("E", "1", "100", ""),
+                                "--answers",
+                                directory.resolve("rejection").toString())
+                        .text())
+                .contains("claim E  payer-rejected", ".payer.277");
     }
 
-    private static List<JsonObject> changes(String service, String number) {
-        return objects(get(service, "/v1/trace/" + number).body().toJsonObject().getJsonArray("changes"));
+    @Test
+    void veryLargeClaimIsDeliveredWithWarningsWhileAttachmentsAreUnavailable() throws IOException {
+        String notes = ("K3*" + "X".repeat(80) + "~").repeat(5_000);
+
+        billNewPatient("L", notes);
+
+        assertThat(submit(claim("L", "1", "100", notes)).text())
+                .contains("warning: claim-shortened", "warning: original-not-stored");
     }
 
-    private static List<String> outputFiles(String suffix) throws IOException {
-        List<String> texts = new ArrayList<>();
-        try (Stream<Path> all = Files.list(directory.resolve("claims/out"))) {
-            for (Path file :
-                    all.filter(each -> each.toString().endsWith(suffix)).toList()) {
-                texts.add(Files.readString(file));
-            }
-        }
-        return texts;
+    /** Bills 100 dollars for the visit of a new patient, and returns the Claim as the insurer reads it. */
+    private static JsonObject billNewPatient(String number, String segments) throws IOException {
+        visit(
+                "hospital-a",
+                patient("hospital-a", "MRN-" + number, "1975-04-03"),
+                "2026-03-09T08:00:00-05:00",
+                PRACTICE);
+        submitUntilDecided(claim(number, "1", "100", segments)).ok();
+        return claims("insurer", number, 1).get(0);
     }
 
-    private static Response get(String service, String path) {
-        return client(service).get(path).await();
-    }
-
-    private static RestClient client(String service) {
-        return CLIENTS.computeIfAbsent(
-                service,
-                name -> name.equals(GATEWAY) ? client(gateway, BILLING, BILLING) : client(address(name), name, name));
-    }
-
-    private static RestClient client(URI address, String audience, String caller) {
-        LocalKeyTokenIssuer tokens = LocalKeyTokenIssuer.of(files);
-        return RestClient.of(
-                vertx,
-                address,
-                () -> Future.succeededFuture(tokens.tokenAt(
-                        new OrganizationId(audience), new OrganizationId(caller), "test", LocalTokenScopes.ALL)));
-    }
-
-    private static URI address(String organization) {
-        return Uncheck.get(() -> ProgramAddresses.read(files.addresses()))
-                .services()
-                .get(new OrganizationId(organization));
+    private static Path edit(Path file, String from, String to) throws IOException {
+        return Files.writeString(file, Files.readString(file).replace(from, to));
     }
 }

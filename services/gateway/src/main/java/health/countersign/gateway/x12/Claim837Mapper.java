@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.claim.ClaimResponseReader;
 import health.countersign.gateway.x12.ElementParser.DateRange;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;
@@ -35,12 +36,15 @@ final class Claim837Mapper {
      */
     static final String CLAIM_NUMBER = OWN + "claim/";
 
-    static final String FILE_NUMBER = OWN + "interchange/";
+    static final String FILE_NUMBER = ClaimResponseReader.X12_INTERCHANGE;
 
     /** The claim frequency code (CLM05-3) of a claim that replaces an earlier one. */
     static final String REPLACEMENT = "7";
 
     static final String VOID = "8";
+
+    /** The extension of {@code Claim.insurance} that names a payer to which the claim is not addressed. */
+    static final String OTHER_PAYER = OWN + "payer";
 
     private static final String CPT = "http://www.ama-assn.org/go/cpt";
     private static final String HCPCS = "https://www.cms.gov/Medicare/Coding/HCPCSReleaseCodeSets";
@@ -73,6 +77,8 @@ final class Claim837Mapper {
         ClaimDiagnosisAndInfoMapper.add(source, mapper.claim);
         mapper.insurance();
         mapper.mapItems();
+        ClaimCircumstanceMapper.add(source, mapper.claim);
+        SupplementalSegmentMapper.add(source, mapper.claim);
         return mapper.claim;
     }
 
@@ -138,13 +144,12 @@ final class Claim837Mapper {
                     "NM1*85 (billing provider) has no NPI: NM108 must be XX, and NM109 must contain the NPI.");
         }
         claim.set("provider", party(source.billingProvider()));
-        claim.set("insurer", party(ElementParser.required(source.payer(), "NM1*PR (payer)")));
+        claim.set("insurer", payer(source.subscriber()));
         if (source.claimLevel().first("NM1", "77").exists()) {
             claim.set("facility", party(source.claimLevel().first("NM1", "77")));
         }
-        source.claimLevel()
-                .all("NM1")
-                .filter(name -> ROLES.containsKey(name.get(1)))
+        source.claimLevel().split("NM1").stream()
+                .filter(Claim837Mapper::isClinician)
                 .forEach(this::addCareTeamMember);
     }
 
@@ -152,14 +157,31 @@ final class Claim837Mapper {
      * Adds the provider to the Claim's care team unless it is already listed. Returns the provider's {@code
      * careTeam.sequence}.
      */
-    private int addCareTeamMember(Segment name) {
+    private int addCareTeamMember(Loop clinician) {
+        Segment name = clinician.first("NM1");
         if (!team.contains(name)) {
             team.add(name);
             ObjectNode member = claim.withArray("careTeam").addObject().put("sequence", team.size());
             member.set("provider", party(name));
             member.putObject("role").put("text", ROLES.get(name.get(1)));
+            String specialty = clinician.first("PRV").get(3);
+            if (!specialty.isEmpty()) {
+                member.set("qualification", concept("http://nucc.org/provider-taxonomy", specialty));
+            }
         }
         return team.indexOf(name) + 1;
+    }
+
+    private static boolean isClinician(Loop party) {
+        return ROLES.containsKey(party.first("NM1").get(1));
+    }
+
+    /** Returns a reference to the payer of a subscriber's loop, with the address that the 835 needs. */
+    private static ObjectNode payer(Loop subscriber) {
+        Loop loop = subscriber.party("PR");
+        ObjectNode payer = party(ElementParser.required(loop.first("NM1"), "NM1*PR (payer)"));
+        PayerAddress.of(loop).ifPresent(address -> address.addTo(payer));
+        return payer;
     }
 
     private static ObjectNode party(Segment name) {
@@ -180,12 +202,23 @@ final class Claim837Mapper {
     }
 
     private void insurance() {
+        if (source.otherPayers().size() >= PAYER_ORDER.length()) {
+            throw X12Exception.invalid("A claim can name at most 10 other payers (loop 2320).");
+        }
         ObjectNode focal = insurance(source.subscriber(), true);
         source.claimLevel()
                 .all("REF")
                 .filter(ref -> ref.get(1).equals("G1") && !ref.get(2).isEmpty())
                 .forEach(ref -> focal.withArray("preAuthRef").add(ref.get(2)));
-        source.otherPayers().forEach(other -> insurance(other, false));
+        for (Loop other : source.otherPayers()) {
+            ObjectNode insurance = insurance(other, false);
+            insurance.putArray("extension").addObject().put("url", OTHER_PAYER).set("valueReference", payer(other));
+            PriorAdjudicationMapper.of(source, other, claim).ifPresent(response -> {
+                String id = "payer-" + claim.path("insurance").size();
+                claim.withArray("contained").add(response.put("id", id).<ObjectNode>set("insurer", payer(other)));
+                insurance.putObject("claimResponse").put("reference", "#" + id);
+            });
+        }
     }
 
     private ObjectNode insurance(Loop loop, boolean isFocal) {
@@ -213,7 +246,7 @@ final class Claim837Mapper {
                     "The total charge (CLM02) is %s, but the service lines add up to %s."
                             .formatted(total.toPlainString(), sum.toPlainString()));
         }
-        claim.set("total", money(total));
+        claim.set("total", money(source, total));
     }
 
     /**
@@ -265,23 +298,30 @@ final class Claim837Mapper {
             mapProfessionalLine(service, item);
         }
         mapProduct(service, first, line.first("LIN"), item);
+        Segment drug = line.first("CTP");
+        if (item.has("detail") && !drug.get(5, 1).isEmpty()) {
+            ElementParser.ifValid(() -> ElementParser.number(drug, 4))
+                    .ifPresent(value -> item.withObject("/detail/0/quantity")
+                            .put("unit", drug.get(5, 1))
+                            .set("value", DecimalNode.valueOf(value)));
+        }
         Segment date = line.first("DTP", "472");
         DateRange days = date.exists() ? ElementParser.days(date) : visitDates(source, line);
         setDateOrPeriod(item, "serviced", days);
-        line.all("NM1")
-                .filter(name -> ROLES.containsKey(name.get(1)))
-                .forEach(name -> item.withArray("careTeamSequence").add(addCareTeamMember(name)));
+        line.split("NM1").stream()
+                .filter(Claim837Mapper::isClinician)
+                .forEach(clinician -> item.withArray("careTeamSequence").add(addCareTeamMember(clinician)));
         ObjectNode quantity = item.putObject("quantity").put("unit", ElementParser.text(service, first + 2));
         quantity.set("value", DecimalNode.valueOf(ElementParser.number(service, first + 3)));
         String control = line.first("REF", "6R").get(2);
         if (!control.isEmpty()) {
             item.withArray("extension").addObject().put("url", OWN + "line").put("valueString", control);
         }
-        return item.set("net", money(charge(line)));
+        return item.set("net", money(source, charge(line)));
     }
 
     private void mapProfessionalLine(Segment service, ObjectNode item) {
-        String place = service.get(5).isEmpty() ? source.clm().get(5) : service.get(5);
+        String place = service.get(5).isEmpty() ? source.clm().get(5, 1) : service.get(5);
         if (!place.isEmpty()) {
             item.set(
                     "locationCodeableConcept",
@@ -319,8 +359,8 @@ final class Claim837Mapper {
                     .put("sequence", 1)
                     .set("productOrService", concept("http://hl7.org/fhir/sid/ndc", drug.get(3)));
         }
-        if (!service.get(element, 7).isEmpty()) {
-            product.put("text", service.get(element, 7));
+        if (!service.rest(element, 7).isEmpty()) {
+            product.put("text", service.rest(element, 7));
         }
         item.set("productOrService", product);
         IntStream.rangeClosed(3, 6)
@@ -341,7 +381,7 @@ final class Claim837Mapper {
         return Character.isDigit(code.charAt(0)) ? CPT : HCPCS;
     }
 
-    private ObjectNode money(BigDecimal value) {
+    static ObjectNode money(Parsed837Claim source, BigDecimal value) {
         String currency = source.provider().first("CUR").get(2);
         ObjectNode money = JsonNodeFactory.instance.objectNode();
         money.set("value", DecimalNode.valueOf(value));

@@ -1,6 +1,7 @@
 package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MessageReadAuditor;
 import health.countersign.gateway.delivery.UnavailableException;
 import health.countersign.gateway.journal.JournalException;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The routes through which billing systems send 837 files and fetch 835 files. */
 public record ClaimAndRemittanceApi(ClaimIntake intake, MessageReadAuditor auditor) {
@@ -62,19 +64,22 @@ public record ClaimAndRemittanceApi(ClaimIntake intake, MessageReadAuditor audit
                                 "Not a valid X12 file",
                                 submission.file().problems().get(0));
                     }
-                    Future<List<InsurerPaymentDecision>> payments =
-                            withRemittance ? intake.paymentsFor(submission) : Future.succeededFuture(List.of());
-                    return payments.compose(paid -> audit(context, paid))
-                            .compose(paid -> intake.vertx().executeBlocking(() -> report(submission, paid), false));
+                    Future<PayerReport> responses = withRemittance
+                            ? intake.payerReports().forFile(submission)
+                            : Future.succeededFuture(PayerReport.EMPTY);
+                    return responses
+                            .compose(report -> audit(context, report))
+                            .compose(report -> json(submission::json, report));
                 });
     }
 
-    private ApiResponse report(ClaimFileSubmissionReport submission, List<InsurerPaymentDecision> payments) {
-        ObjectNode json = submission.json();
-        if (!payments.isEmpty()) {
-            json.withObjectProperty("answers").put("835", intake.remittance(payments));
-        }
-        return ApiResponse.json(200, Buffer.buffer(json.toString()));
+    private Future<ApiResponse> json(Supplier<ObjectNode> base, PayerReport report) {
+        return intake.vertx()
+                .executeBlocking(
+                        () -> report.addTo(base.get(), intake.self().value(), intake.settings())
+                                .toString(),
+                        false)
+                .map(text -> ApiResponse.json(200, Buffer.buffer(text)));
     }
 
     private Future<ApiResponse> remittances(RoutingContext context) {
@@ -84,8 +89,14 @@ public record ClaimAndRemittanceApi(ClaimIntake intake, MessageReadAuditor audit
         if (number.isEmpty() == since.isEmpty()) {
             throw Problems.malformed("Specify exactly one of the parameters 'number' and 'since'.");
         }
-        return (since.isEmpty() ? intake.paymentsFor(number) : intake.paymentsSince(instant(since)))
-                .compose(payments -> audit(context, payments))
+        PayerReportLoader reports = intake.payerReports();
+        Future<PayerReport> found = since.isEmpty() ? reports.forNumber(number) : reports.since(instant(since));
+        if (context.request().getParam("format", "").equals("json")) {
+            return found.compose(report -> audit(context, report))
+                    .compose(report -> json(FhirServer.JSON::createObjectNode, report));
+        }
+        return found.compose(report -> audit(context, new PayerReport(report.payments(), List.of())))
+                .map(PayerReport::payments)
                 .map(payments -> payments.isEmpty()
                         ? new ApiResponse(204, Map.of(), Buffer.buffer())
                         : new ApiResponse(
@@ -94,14 +105,11 @@ public record ClaimAndRemittanceApi(ClaimIntake intake, MessageReadAuditor audit
                                 Buffer.buffer(intake.remittance(payments))));
     }
 
-    private Future<List<InsurerPaymentDecision>> audit(RoutingContext context, List<InsurerPaymentDecision> payments) {
-        List<String> patients = payments.stream()
-                .map(payment -> payment.patient().path("id").asText())
-                .distinct()
-                .toList();
-        return payments.isEmpty()
-                ? Future.succeededFuture(payments)
-                : auditor.recordRemittance(context, patients).map(payments);
+    private Future<PayerReport> audit(RoutingContext context, PayerReport report) {
+        List<String> patients = report.patients();
+        return patients.isEmpty()
+                ? Future.succeededFuture(report)
+                : auditor.recordRemittance(context, patients).map(report);
     }
 
     private static Instant instant(String text) {

@@ -22,9 +22,19 @@ record ClaimDiagnosisAndInfoMapper(ObjectNode claim) {
      * Maps X12 diagnosis qualifiers to FHIR diagnosis types. The keys are the qualifiers for ICD-9 diagnoses, such as
      * BK. The corresponding ICD-10 qualifiers are not listed, because they just add the prefix A, as in ABK.
      */
-    private static final Map<String, String> DIAGNOSES =
-            Map.of("BK", "principal", "BF", "", "BJ", "admitting", "PR", "", "BN", "");
+    private static final Map<String, String> DIAGNOSES = Map.of(
+            "BK",
+            "principal",
+            "BF",
+            "",
+            "BJ",
+            "admitting",
+            "PR",
+            "patientreasonforvisit",
+            "BN",
+            "externalcauseofinjury");
 
+    private static final String CARIN_TYPES = "http://hl7.org/fhir/us/carin-bb/CodeSystem/C4BBClaimDiagnosisType";
     private static final Set<String> PROCEDURES = Set.of("BBR", "BBQ");
     private static final Map<String, String> SYSTEMS = Map.of(
             "BH", NUBC + "OccurrenceCodes",
@@ -42,7 +52,8 @@ record ClaimDiagnosisAndInfoMapper(ObjectNode claim) {
             }
         });
         if (source.isInstitutional()) {
-            String bill = "0" + ElementParser.text(source.clm(), 5) + Claim837Mapper.frequency(source);
+            ElementParser.text(source.clm(), 5);
+            String bill = "0" + source.clm().get(5, 1) + Claim837Mapper.frequency(source);
             codes.addCodedInfo("CLM05", NUBC + "TypeOfBill", bill);
             codes.addCodedInfo(
                     "CL101",
@@ -111,7 +122,8 @@ record ClaimDiagnosisAndInfoMapper(ObjectNode claim) {
                 concept("http://hl7.org/fhir/sid/" + (isIcd10 ? "icd-10-cm" : "icd-9-cm"), dotted));
         String type = DIAGNOSES.get(qualifier.replaceFirst("^A", ""));
         if (!type.isEmpty()) {
-            diagnosis.withArray("type").add(concept(HL7 + "ex-diagnosistype", type));
+            String system = Set.of("principal", "admitting").contains(type) ? HL7 + "ex-diagnosistype" : CARIN_TYPES;
+            diagnosis.withArray("type").add(concept(system, type));
         }
         if (ON_ADMISSION.containsKey(onAdmission)) {
             diagnosis.set("onAdmission", concept(HL7 + "ex-diagnosis-on-admission", ON_ADMISSION.get(onAdmission)));
@@ -129,11 +141,11 @@ record ClaimDiagnosisAndInfoMapper(ObjectNode claim) {
      *
      * @param category the segment or element of the 837 that the information comes from
      */
-    private ObjectNode addInfo(String category) {
+    ObjectNode addInfo(String category) {
         return addSequenced("supportingInfo").set("category", concept(OWN + "information", category));
     }
 
-    private ObjectNode addSequenced(String field) {
+    ObjectNode addSequenced(String field) {
         ArrayNode list = claim.withArray(field);
         return list.addObject().put("sequence", list.size());
     }

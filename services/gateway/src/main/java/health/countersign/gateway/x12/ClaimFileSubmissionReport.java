@@ -37,6 +37,15 @@ record ClaimFileSubmissionReport(ClaimFile file, List<JournalEntry> messages, Zo
             return message.details().map(SensitiveMessageDetails::reason).orElse("");
         }
 
+        List<String> warnings() {
+            return message.details().map(SensitiveMessageDetails::warnings).orElse(List.of());
+        }
+
+        /** Returns the reason why the claim is not delivered, or else its warnings. */
+        String explanation() {
+            return reason().isEmpty() ? String.join(" ", warnings()) : reason();
+        }
+
         boolean hasCode(String code) {
             return message.details()
                     .filter(details -> details.codes().contains(code))
@@ -121,8 +130,8 @@ record ClaimFileSubmissionReport(ClaimFile file, List<JournalEntry> messages, Zo
                     functionalGroup.interchange(), functionalGroup.group().header(), changed());
             List<Content> sets = new ArrayList<>();
             for (Batch batch : functionalGroup.batches()) {
-                List<ClaimStatus> own = new ArrayList<>();
-                batch.claims().forEach(claim -> own.add(claims.next()));
+                List<Status277Writer.Item> own = new ArrayList<>();
+                batch.claims().forEach(claim -> own.add(Status277Writer.Item.of(claims.next())));
                 if (!own.isEmpty()) {
                     sets.add(Kind.STATUS.content(
                             sets.size(),
@@ -147,6 +156,9 @@ record ClaimFileSubmissionReport(ClaimFile file, List<JournalEntry> messages, Zo
             if (!claimStatus.reason().isEmpty()) {
                 claim.put("reason", claimStatus.reason());
             }
+            claimStatus
+                    .warnings()
+                    .forEach(warning -> claim.withArray("warnings").add(warning));
             if (claimStatus.isClaim()) {
                 claim.put("claim", "Claim/" + claimStatus.claim.id());
             }

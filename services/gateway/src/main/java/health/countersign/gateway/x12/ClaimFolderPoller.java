@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -175,7 +176,7 @@ public final class ClaimFolderPoller {
 
     private static String line(ClaimStatus claim) {
         return "%s %s %s"
-                .formatted(claim.claim().number(), claim.message().state().wire(), claim.reason())
+                .formatted(claim.claim().number(), claim.message().state().wire(), claim.explanation())
                 .strip();
     }
 
@@ -208,25 +209,53 @@ public final class ClaimFolderPoller {
     }
 
     /**
-     * Writes X12 835 remittance files for new insurer payments. A payment is new if no earlier 835 file has reported
-     * it.
+     * Writes the payments and notices that no earlier file has reported. The responses of one check arrive one by one,
+     * so its 835 is written only after none has arrived for a whole polling interval.
      */
     private Future<?> remit() {
-        Instant startedAt = intake.clock().instant();
+        Instant settledAt = intake.clock().instant().minus(intake.settings().remittances());
         return intake.journal()
                 .note(CURSOR)
-                .compose(cursor ->
-                        intake.paymentsSince(Instant.parse(cursor.orElseThrow()).minus(OVERLAP)))
-                .compose(payments -> SequentialFutures.map(
-                        payments,
-                        payment -> intake.journal()
-                                .note(REMITTED + payment.key())
-                                .map(noted ->
-                                        noted.isPresent() ? List.<InsurerPaymentDecision>of() : List.of(payment))))
-                .map(unsent -> unsent.stream().flatMap(List::stream).toList())
-                .compose(unsent -> SequentialFutures.map(
-                        Remittance835Writer.groupBy(unsent, Remittance835Writer::transferKey), this::remit))
-                .compose(written -> intake.journal().note(CURSOR, startedAt.toString()));
+                .map(text -> Instant.parse(text.orElseThrow()))
+                .compose(cursor -> intake.payerReports()
+                        .since(cursor.minus(OVERLAP))
+                        .compose(report -> unreported(report.notices(), PayerNotice::key)
+                                .compose(notices -> SequentialFutures.each(notices, this::writeNotice))
+                                .compose(written -> unreported(report.payments(), InsurerPaymentDecision::key)))
+                        .compose(payments -> SequentialFutures.map(settledTransfers(payments, settledAt), this::remit))
+                        .compose(written -> intake.journal()
+                                .note(CURSOR, (settledAt.isAfter(cursor) ? settledAt : cursor).toString())));
+    }
+
+    static List<List<InsurerPaymentDecision>> settledTransfers(
+            List<InsurerPaymentDecision> payments, Instant settledAt) {
+        return Remittance835Writer.groupBy(payments, InsurerPaymentDecision::transferKey).stream()
+                .filter(transfer -> transfer.stream()
+                        .noneMatch(payment -> payment.checkNumber().isPresent()
+                                && payment.received().isAfter(settledAt)))
+                .toList();
+    }
+
+    private <T> Future<List<T>> unreported(List<T> values, Function<T, String> key) {
+        return SequentialFutures.map(
+                        values,
+                        value -> intake.journal()
+                                .note(REMITTED + key.apply(value))
+                                .map(noted -> noted.isPresent() ? List.<T>of() : List.of(value)))
+                .map(lists -> lists.stream().flatMap(List::stream).toList());
+    }
+
+    private Future<Void> writeNotice(PayerNotice notice) {
+        return blocking(() -> {
+                    Optional<String> status = notice.status(intake.settings());
+                    if (status.isPresent()) {
+                        write(notice.key() + ".payer.277", status.get());
+                    }
+                    return write(
+                            notice.key() + ".notice.txt",
+                            PatientClaimHistory.number(notice.claim()) + " " + notice.reason() + "\n");
+                })
+                .compose(written -> intake.journal().note(REMITTED + notice.key(), ""));
     }
 
     private Future<List<Void>> remit(List<InsurerPaymentDecision> group) {

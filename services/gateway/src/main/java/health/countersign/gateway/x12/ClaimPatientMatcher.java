@@ -88,7 +88,47 @@ final class ClaimPatientMatcher {
                                                 patient,
                                                 identifier,
                                                 PatientIdentityComparator.compare(patient, claimed))))))
+                .compose(searched -> SequentialFutures.each(
+                        List.of("subscriberid", "identifier"),
+                        parameter -> addBeneficiaries(claim, parameter, candidates, fhir)))
                 .map(searched -> select(claim, candidates));
+    }
+
+    /**
+     * Adds the patients whose Coverage has the claim's member id, unless the patient is already found. A family shares
+     * that id, so the name must agree too. If the record number belongs to someone else, the claim contradicts itself
+     * and stays unmatched.
+     */
+    private static Future<Void> addBeneficiaries(
+            Parsed837Claim claim, String parameter, List<Candidate> candidates, FhirServer fhir) {
+        String member = claim.memberId();
+        String recordNumber = claim.claimLevel().first("REF", "EA").get(2);
+        if (member.isEmpty()
+                || PlaceholderDetector.isPlaceholderIdentifier("", member)
+                || candidates.stream()
+                        .anyMatch(found ->
+                                found.matchesByName() || found.identifier().equals(recordNumber))) {
+            return Future.succeededFuture();
+        }
+        return fhir.search(
+                        "Coverage",
+                        Map.of(
+                                parameter,
+                                FhirSearchEncoder.escape(member),
+                                "status",
+                                "active,cancelled",
+                                "_include",
+                                "Coverage:beneficiary"))
+                .map(found -> {
+                    found.stream()
+                            .filter(resource ->
+                                    resource.path("resourceType").asText().equals("Patient"))
+                            .map(patient -> new Candidate(
+                                    patient, member, PatientIdentityComparator.compare(patient, claimedPatient(claim))))
+                            .filter(Candidate::matchesByName)
+                            .forEach(candidates::add);
+                    return null;
+                });
     }
 
     private static List<MatchedPatient> select(Parsed837Claim claim, List<Candidate> candidates) {

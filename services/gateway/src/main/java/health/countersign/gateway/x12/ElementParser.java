@@ -6,6 +6,8 @@ import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Parses the numbers and dates of a claim. A missing or invalid value causes an {@link X12Exception} that names the
@@ -34,6 +36,17 @@ final class ElementParser {
             throw X12Exception.invalid("The segment " + description + " is missing.");
         }
         return segment;
+    }
+
+    /**
+     * Runs a parser for a value that the payer also receives as text, so that a bad value need not reject the claim.
+     */
+    static <T> Optional<T> ifValid(Supplier<T> parser) {
+        try {
+            return Optional.of(parser.get());
+        } catch (X12Exception invalid) {
+            return Optional.empty();
+        }
     }
 
     static String text(Segment segment, int element) {

@@ -183,6 +183,11 @@ record Parsed837Claim(
         return subscriber.first("NM1", "PR");
     }
 
+    /** Returns the subscriber's member id, which also covers the dependents. */
+    String memberId() {
+        return subscriber.first("NM1", "IL").get(9);
+    }
+
     Segment patientName() {
         return dependent.segments().isEmpty() ? subscriber.first("NM1", "IL") : dependent.first("NM1", "QC");
     }
@@ -196,6 +201,7 @@ record Parsed837Claim(
         return ContentIdGenerator.uuid(Stream.of(provider, subscriber, dependent, claim)
                 .flatMap(loop -> loop.segments().stream())
                 .filter(segment -> !segment.is("HL"))
+                .map(Segment::stripped)
                 .map(Delimiters.DEFAULT::write)
                 .collect(Collectors.joining()));
     }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,18 @@ record PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) 
                 .findFirst();
     }
 
+    /** Returns the claim number (CLM01) of a Claim. */
+    static String number(JsonNode claim) {
+        return identifier(claim, Claim837Mapper.CLAIM_NUMBER)
+                .map(number -> number.path("value").asText())
+                .orElse("");
+    }
+
+    /** Returns when the organization's service received the current version of a resource. */
+    static Instant received(JsonNode resource) {
+        return OffsetDateTime.parse(resource.at("/meta/lastUpdated").asText()).toInstant();
+    }
+
     static boolean isWithdrawn(JsonNode resource) {
         return Set.of("cancelled", "entered-in-error")
                 .contains(resource.path("status").asText());
@@ -56,8 +70,9 @@ record PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) 
     Stream<ObjectNode> responsesTo(JsonNode claim) {
         return responses.stream()
                 .filter(response -> claimOf(response).filter(claim::equals).isPresent())
-                .sorted(Comparator.comparing(
-                        response -> response.path("created").asText()));
+                .sorted(Comparator.comparing((ObjectNode response) ->
+                                response.path("created").asText())
+                        .thenComparing(PatientClaimHistory::received));
     }
 
     /**

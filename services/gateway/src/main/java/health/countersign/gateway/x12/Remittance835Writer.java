@@ -3,7 +3,9 @@ package health.countersign.gateway.x12;
 import static health.countersign.gateway.x12.ElementParser.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.gateway.x12.InsurerPaymentDecision.Adjustment;
+import health.countersign.fhir.claim.Adjustment;
+import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.fhir.claim.Settlement;
 import health.countersign.gateway.x12.syntax.Delimiters;
 import health.countersign.gateway.x12.syntax.Envelope.Content;
 import health.countersign.gateway.x12.syntax.Envelope.Kind;
@@ -11,65 +13,68 @@ import health.countersign.gateway.x12.syntax.Envelope.Party;
 import health.countersign.gateway.x12.syntax.Envelope.Route;
 import health.countersign.gateway.x12.syntax.Segment;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Writes the X12 835 remittance advice (005010X221A1) for insurers' payment decisions. For every claim and service
- * line, the charge equals the payment plus the adjustments.
- */
+/** Writes the X12 835 remittance advice (005010X221A1) for insurers' payment decisions. */
 final class Remittance835Writer {
-    private final List<Segment> body = new ArrayList<>();
+    private static final int MAX_NAME = 60;
+    private static final int MAX_GIVEN_NAME = 35;
+    private static final int MAX_ADDRESS_LINE = 55;
 
-    private Remittance835Writer() {}
+    private final List<Segment> body = new ArrayList<>();
+    private final X12Settings settings;
+    private final Route route;
+
+    private Remittance835Writer(X12Settings settings, Route route) {
+        this.settings = settings;
+        this.route = route;
+    }
 
     /**
-     * Writes one interchange per claim sender, with one transaction set per funds transfer.
+     * Writes one interchange per claim sender, with one transaction set per funds transfer. A transfer is never split,
+     * so it goes to the sender of its first claim.
      *
      * @param self the id of the organization that sends the 835
      */
-    static String write(List<InsurerPaymentDecision> payments, String self, ZoneId zone) {
+    static String write(List<InsurerPaymentDecision> payments, String self, X12Settings settings) {
         StringBuilder text = new StringBuilder();
-        String from = self.substring(0, Math.min(self.length(), 15));
-        for (List<InsurerPaymentDecision> ofSender : groupBy(payments, Remittance835Writer::sender)) {
-            LocalDateTime at = ofSender.stream()
-                    .map(payment -> OffsetDateTime.parse(
-                            payment.response().at("/meta/lastUpdated").asText()))
+        String from = shorten(self, 15);
+        for (List<List<InsurerPaymentDecision>> transfers :
+                groupBy(groupBy(payments, InsurerPaymentDecision::transferKey), transfer -> sender(transfer.get(0)))) {
+            Instant at = transfers.stream()
+                    .flatMap(List::stream)
+                    .map(InsurerPaymentDecision::received)
                     .max(Comparator.naturalOrder())
-                    .map(time -> time.atZoneSameInstant(zone).toLocalDateTime())
                     .orElseThrow();
-            String to = sender(ofSender.get(0));
-            Route route =
-                    new Route(Delimiters.DEFAULT, new Party("ZZ", from, from), new Party("ZZ", to, to), false, at);
+            String to = sender(transfers.get(0).get(0));
+            Route route = new Route(
+                    Delimiters.DEFAULT,
+                    new Party("ZZ", from, from),
+                    new Party("ZZ", to, to),
+                    false,
+                    LocalDateTime.ofInstant(at, settings.timeZone()));
             List<Content> sets = new ArrayList<>();
-            for (List<InsurerPaymentDecision> transfer : groupBy(ofSender, Remittance835Writer::transferKey)) {
+            for (List<InsurerPaymentDecision> transfer : transfers) {
                 sets.add(Kind.REMITTANCE.content(
-                        sets.size(), new Remittance835Writer().transactionSet(transfer, route)));
+                        sets.size(), new Remittance835Writer(settings, route).transactionSet(transfer)));
             }
             text.append(route.write(Kind.REMITTANCE, sets, ""));
         }
         return text.toString();
     }
 
-    /** Returns a key for grouping payments. Payments with equal keys belong to the same funds transfer. */
-    static List<Object> transferKey(InsurerPaymentDecision payment) {
-        JsonNode claim = payment.claim();
-        return List.of(
-                traceNumber(payment), claim.path("insurer"), claim.path("provider"), claim.at("/total/currency"));
-    }
-
-    static Collection<List<InsurerPaymentDecision>> groupBy(
-            List<InsurerPaymentDecision> payments, Function<InsurerPaymentDecision, Object> by) {
-        return payments.stream()
+    static <T> Collection<List<T>> groupBy(Collection<T> values, Function<T, Object> by) {
+        return values.stream()
                 .collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList()))
                 .values();
     }
@@ -82,105 +87,107 @@ final class Remittance835Writer {
                 .substring(Claim837Mapper.FILE_NUMBER.length());
     }
 
-    private static String traceNumber(InsurerPaymentDecision payment) {
-        return payment.response().at("/payment/identifier/value").asText(payment.key());
+    private List<Segment> transactionSet(List<InsurerPaymentDecision> payments) {
+        InsurerPaymentDecision first = payments.get(0);
+        BigDecimal sum = payments.stream()
+                .map(payment -> payment.forProvider().paid().subtract(payment.withheld()))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        addHeader(first, sum);
+        addPayer(first.payer());
+        JsonNode payee = first.claim().path("provider");
+        String npi = payee.at("/identifier/value").asText();
+        body.add(Segment.of("N1", "PE", shorten(payee.path("display").asText(npi), MAX_NAME), "XX", npi));
+        body.add(Segment.of("LX", 1));
+        payments.forEach(this::addClaim);
+        payments.forEach(payment -> addProviderAdjustment(
+                npi,
+                new ClaimResponseReader(payment.response()).withholdingReason(),
+                payment.controlNumber(),
+                payment.withheld()));
+        // An 835 cannot report a negative payment, so an amount that the provider owes is carried forward.
+        addProviderAdjustment(npi, "FB", first.traceNumber(), sum.min(BigDecimal.ZERO));
+        return body;
     }
 
-    private List<Segment> transactionSet(List<InsurerPaymentDecision> payments, Route route) {
-        InsurerPaymentDecision first = payments.get(0);
-        BigDecimal sum = payments.stream().map(InsurerPaymentDecision::paid).reduce(BigDecimal.ZERO, BigDecimal::add);
+    private void addHeader(InsurerPaymentDecision first, BigDecimal sum) {
         String day = day(first.response().at("/payment/date"));
         List<Object> bpr = new ArrayList<>(
                 sum.signum() > 0 ? List.of("I", format(sum), "C", "CHK") : List.of("H", "0", "C", "NON"));
         bpr.addAll(Collections.nCopies(11, ""));
         bpr.add(day.length() == 8 ? day : route.day());
         body.add(Segment.of("BPR", bpr.toArray()));
-        JsonNode payer = first.claim().path("insurer");
-        JsonNode payee = first.claim().path("provider");
-        String payerId = payer.at("/identifier/value").asText();
-        String padded = "000000000" + payerId;
-        body.add(Segment.of("TRN", "1", traceNumber(first), "1" + padded.substring(padded.length() - 9)));
+        String company = "000000000"
+                + settings.payer(first.payer().id())
+                        .taxId()
+                        .orElse(first.payer().id());
+        body.add(Segment.of("TRN", "1", first.traceNumber(), "1" + company.substring(company.length() - 9)));
         String currency = first.claim().at("/total/currency").asText();
         if (!currency.equals("USD")) {
             body.add(Segment.of("CUR", "PR", currency));
         }
         body.add(Segment.of("DTM", "405", route.day()));
-        body.add(Segment.of("N1", "PR", payer.path("display").asText()));
-        if (!payerId.isEmpty()) {
-            body.add(Segment.of("REF", "2U", payerId));
+    }
+
+    private void addPayer(Payer payer) {
+        X12Settings.PayerSettings known = settings.payer(payer.id());
+        PayerAddress address = known.address().or(payer::address).orElse(PayerAddress.UNKNOWN);
+        String name = shorten(payer.name(), MAX_NAME);
+        String line = shorten(address.street(), MAX_ADDRESS_LINE);
+        body.add(Segment.of("N1", "PR", name));
+        body.add(
+                Segment.of("N3", line, address.street().substring(line.length()).strip()));
+        body.add(Segment.of("N4", address.city(), address.state(), address.postalCode()));
+        if (!payer.id().isEmpty()) {
+            body.add(Segment.of("REF", "2U", payer.id()));
         }
-        String npi = payee.at("/identifier/value").asText();
-        body.add(Segment.of("N1", "PE", payee.path("display").asText(), "XX", npi));
-        body.add(Segment.of("LX", 1));
-        payments.forEach(this::addClaim);
-        if (sum.signum() < 0) {
-            // The total is negative, which means that the provider owes money. An 835 cannot report a negative payment,
-            // so add a provider-level adjustment (PLB segment) that carries the balance forward.
-            body.add(Segment.of(
-                    "PLB", npi, route.day().substring(0, 4) + "1231", List.of("FB", traceNumber(first)), format(sum)));
+        body.add(Segment.of(
+                "PER",
+                "BL",
+                name,
+                known.phone().isPresent() ? "TE" : "",
+                known.phone().orElse("")));
+    }
+
+    private void addProviderAdjustment(String npi, String reason, String reference, BigDecimal amount) {
+        if (amount.signum() != 0) {
+            body.add(Segment.of("PLB", npi, route.at().getYear() + "1231", List.of(reason, reference), format(amount)));
         }
-        return body;
     }
 
     private void addClaim(InsurerPaymentDecision payment) {
         JsonNode claim = payment.claim();
-        BigDecimal charge = payment.charge(claim.path("total"));
-        boolean itemized = payment.isItemized();
-        List<Adjustment> adjustments = itemized
-                ? claim.path("item")
-                        .valueStream()
-                        .flatMap(item -> adjustments(payment, item).stream())
-                        .toList()
-                : InsurerPaymentDecision.adjustments(payment.claimAdjudications(), charge, payment.paid());
-        BigDecimal share = adjustments.stream()
-                .filter(adjustment -> adjustment.group().equals("PR"))
-                .map(Adjustment::amount)
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        Settlement settlement = payment.forProvider();
+        BigDecimal share = Adjustment.sum(settlement
+                .allAdjustments()
+                .filter(adjustment -> adjustment.group().equals(Adjustment.PATIENT)));
         body.add(Segment.of(
                 "CLP",
-                PatientClaimHistory.identifier(claim, Claim837Mapper.CLAIM_NUMBER)
-                        .orElseThrow()
-                        .path("value")
-                        .asText(),
-                status(payment),
-                format(charge),
-                format(payment.paid()),
+                PatientClaimHistory.number(claim),
+                payment.isReversal() ? 22 : payment.payer().rank(),
+                format(settlement.charge()),
+                format(settlement.paid()),
                 share.signum() > 0 ? format(share) : "",
                 "ZZ",
-                payment.response()
-                        .at("/identifier/0/value")
-                        .asText(claim.path("id").asText())));
-        if (!itemized) {
-            adjustments.forEach(this::add);
-        }
+                payment.controlNumber()));
+        addAdjustments(settlement);
         addPatient(payment);
         body.add(Segment.of("DTM", "232", day(claim.at("/billablePeriod/start"))));
         body.add(Segment.of("DTM", "233", day(claim.at("/billablePeriod/end"))));
-        if (itemized) {
-            claim.path("item").forEach(item -> addServiceLine(payment, item));
+        for (int line = 0; line < settlement.lines().size(); line++) {
+            addServiceLine(settlement.lines().get(line), claim.path("item").get(line));
         }
-    }
-
-    /**
-     * Returns the X12 835 status code of a claim. The code states either that an earlier payment is reversed, or that
-     * the insurer processed the claim as the primary, secondary or tertiary payer.
-     */
-    private static int status(InsurerPaymentDecision payment) {
-        return payment.isReversal()
-                ? 22
-                : Math.min(3, payment.claim().at("/insurance/0/sequence").asInt(1));
     }
 
     private void addPatient(InsurerPaymentDecision payment) {
         JsonNode name = payment.patient().at("/name/0");
         String member =
-                payment.claim().at("/insurance/0/coverage/identifier/value").asText();
+                payment.payer().insurance().at("/coverage/identifier/value").asText();
         body.add(Segment.of(
                 "NM1",
                 "QC",
                 "1",
-                name.path("family").asText(),
-                name.at("/given/0").asText(),
+                shorten(name.path("family").asText(), MAX_NAME),
+                shorten(name.at("/given/0").asText(), MAX_GIVEN_NAME),
                 "",
                 "",
                 "",
@@ -188,7 +195,7 @@ final class Remittance835Writer {
                 member));
     }
 
-    private void addServiceLine(InsurerPaymentDecision payment, JsonNode item) {
+    private void addServiceLine(Settlement line, JsonNode item) {
         String revenue = item.at("/revenue/coding/0/code").asText();
         String system = item.at("/productOrService/coding/0/system").asText();
         boolean isRevenue = item.path("productOrService").path("coding").equals(item.at("/revenue/coding"));
@@ -201,8 +208,8 @@ final class Remittance835Writer {
         body.add(Segment.of(
                 "SVC",
                 code,
-                format(payment.charge(item.path("net"))),
-                format(benefit(payment, item)),
+                format(line.charge()),
+                format(line.paid()),
                 isRevenue ? "" : revenue,
                 format(item.at("/quantity/value").decimalValue())));
         if (item.has("servicedDate")) {
@@ -211,25 +218,30 @@ final class Remittance835Writer {
             body.add(Segment.of("DTM", "150", day(item.at("/servicedPeriod/start"))));
             body.add(Segment.of("DTM", "151", day(item.at("/servicedPeriod/end"))));
         }
-        adjustments(payment, item).forEach(this::add);
+        addAdjustments(line);
         body.add(Segment.of(
                 "REF",
                 "6R",
                 item.at("/extension/0/valueString").asText(item.path("sequence").asText())));
     }
 
-    private static BigDecimal benefit(InsurerPaymentDecision payment, JsonNode item) {
-        return InsurerPaymentDecision.sum(payment.itemAdjudications(item).stream(), "benefit")
-                .orElseThrow();
+    /**
+     * Adds the payer's adjustments. X12 requires every charge to balance, so a difference that the payer has not
+     * explained becomes OA 192. A {@link PayerNotice} reports each such difference.
+     */
+    private void addAdjustments(Settlement settlement) {
+        Map<List<String>, BigDecimal> byReason = new LinkedHashMap<>();
+        settlement
+                .adjustments()
+                .forEach(adjustment -> byReason.merge(
+                        List.of(adjustment.group(), adjustment.reason()), adjustment.amount(), BigDecimal::add));
+        byReason.merge(List.of("OA", "192"), settlement.difference(), BigDecimal::add);
+        byReason.values().removeIf(amount -> amount.signum() == 0);
+        byReason.forEach((reason, amount) -> body.add(Segment.of("CAS", reason.get(0), reason.get(1), format(amount))));
     }
 
-    private static List<Adjustment> adjustments(InsurerPaymentDecision payment, JsonNode item) {
-        return InsurerPaymentDecision.adjustments(
-                payment.itemAdjudications(item), payment.charge(item.path("net")), benefit(payment, item));
-    }
-
-    private void add(Adjustment adjustment) {
-        body.add(Segment.of("CAS", adjustment.group(), adjustment.reason(), format(adjustment.amount())));
+    private static String shorten(String text, int length) {
+        return text.substring(0, Math.min(text.length(), length)).stripTrailing();
     }
 
     private static String day(JsonNode date) {

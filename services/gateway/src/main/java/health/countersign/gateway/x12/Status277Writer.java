@@ -9,25 +9,38 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Writes the 277CA (005010X214), which reports the status of each claim in a transaction set. */
 final class Status277Writer {
     private static final int MAX_TEXT_LENGTH = 264;
+    private static final List<String> RECEIVED = List.of("A1", "19", "PR");
 
     /**
      * Maps the gateway's error codes to the codes of an X12 277CA claim status report. Each value lists the status
      * category, then the status code and, for some errors, an entity code.
      */
     private static final Map<String, List<String>> CODES = Map.of(
-            "items-do-not-add-up", List.of("A7", "400"),
-            "claim-invalid", List.of("A7", "21"),
-            "billed-twice", List.of("A3", "54"),
-            "patient-unknown", List.of("A1", "26", "QC"),
-            "visit-unknown", List.of("A1", "187"),
-            "visit-ambiguous", List.of("A1", "187"),
-            "claim-unknown", List.of("A1", "464"));
+            "items-do-not-add-up",
+            List.of("A7", "400"),
+            "claim-invalid",
+            List.of("A7", "21"),
+            "billed-twice",
+            List.of("A3", "54"),
+            "patient-unknown",
+            List.of("A1", "26", "QC"),
+            "payer-unknown",
+            List.of("A1", "116"),
+            "visit-unknown",
+            List.of("A1", "187"),
+            "visit-ambiguous",
+            List.of("A1", "187"),
+            "claim-unknown",
+            List.of("A1", "464"));
 
     private final List<Segment> body = new ArrayList<>();
     private final Route route;
@@ -37,30 +50,58 @@ final class Status277Writer {
         this.route = route;
     }
 
-    static List<Segment> of(List<ClaimStatus> claims, Route route, LocalDate received) {
+    /**
+     * The status of one claim.
+     *
+     * @param trace an id of at least 30 characters, by which the gateway knows this status
+     * @param codes the status category, the status code and optionally an entity code
+     * @param isStored whether the claim is on a card, so that it has a payer claim control number
+     */
+    record Item(Parsed837Claim claim, String trace, List<String> codes, String reason, boolean isStored) {
+        static Item of(ClaimStatus delivery) {
+            return new Item(
+                    delivery.claim(),
+                    delivery.message().id(),
+                    status(delivery),
+                    delivery.explanation(),
+                    delivery.isClaim());
+        }
+
+        boolean isRejected() {
+            return !Set.of("A1", "A2").contains(codes.get(0));
+        }
+    }
+
+    static List<Segment> of(List<Item> claims, Route route, LocalDate received) {
         Status277Writer writer = new Status277Writer(route);
         writer.addHeader(claims.get(0), received);
-        writer.addTotals(claims);
-        Loop provider = Loop.NONE;
-        int parent = 0;
-        for (ClaimStatus claimStatus : claims) {
-            if (!claimStatus.claim().provider().equals(provider)) {
-                provider = claimStatus.claim().provider();
-                parent = writer.addLevel(2, "19", "1");
-                writer.body.add(
-                        claimStatus.claim().billingProvider().exists()
-                                ? claimStatus.claim().billingProvider()
-                                : Segment.of("NM1", "85", "2"));
-            }
-            writer.addLevel(parent, "PT", "");
-            writer.addClaim(claimStatus);
-        }
+        writer.body.add(Segment.of("STC", RECEIVED, route.day(), "WQ", charges(claims)));
+        writer.addTotals(claims, "90", "AA");
+        claims.stream()
+                .collect(
+                        Collectors.groupingBy(item -> item.claim().provider(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(writer::addProvider);
         return writer.body;
     }
 
-    private void addHeader(ClaimStatus first, LocalDate received) {
+    private void addProvider(List<Item> claims) {
+        int parent = addLevel(2, "19", "1");
+        Segment name = claims.get(0).claim().billingProvider();
+        body.add(name.exists() ? name : Segment.of("NM1", "85", "2"));
+        // Loop 2200C. An 837 has no trace number for a provider, so the number is 0.
+        body.add(Segment.of("TRN", "1", "0"));
+        body.add(Segment.of("STC", RECEIVED, "", "WQ", charges(claims)));
+        addTotals(claims, "QA", "QC");
+        for (Item item : claims) {
+            addLevel(parent, "PT", "");
+            addClaim(item);
+        }
+    }
+
+    private void addHeader(Item first, LocalDate received) {
         Loop heading = first.claim().set().body().before("HL");
-        String number = first.message().id();
+        String number = first.trace();
         Segment receiver = heading.first("NM1", "40");
         body.add(Segment.of("BHT", "0085", "08", number.substring(0, 30), route.day(), route.time(), "TH"));
         addLevel("", "20", "1");
@@ -96,38 +137,36 @@ final class Status277Writer {
         body.add(Segment.of("TRN", "2", first.claim().bht().get(3)));
     }
 
-    private void addTotals(List<ClaimStatus> claims) {
-        List<ClaimStatus> accepted =
-                claims.stream().filter(each -> !each.isRejected()).toList();
-        List<ClaimStatus> rejected =
-                claims.stream().filter(ClaimStatus::isRejected).toList();
-        body.add(Segment.of("STC", List.of("A1", "19", "PR"), route.day(), "WQ", charges(claims)));
-        addIfAny(accepted, Segment.of("QTY", "90", accepted.size()));
-        addIfAny(rejected, Segment.of("QTY", "AA", rejected.size()));
+    private void addTotals(List<Item> claims, String acceptedQualifier, String rejectedQualifier) {
+        List<Item> accepted = claims.stream().filter(each -> !each.isRejected()).toList();
+        List<Item> rejected = claims.stream().filter(Item::isRejected).toList();
+
+        addIfAny(accepted, Segment.of("QTY", acceptedQualifier, accepted.size()));
+        addIfAny(rejected, Segment.of("QTY", rejectedQualifier, rejected.size()));
         addIfAny(accepted, Segment.of("AMT", "YU", charges(accepted)));
         addIfAny(rejected, Segment.of("AMT", "YY", charges(rejected)));
     }
 
-    private void addIfAny(List<ClaimStatus> claims, Segment segment) {
+    private void addIfAny(List<Item> claims, Segment segment) {
         if (!claims.isEmpty()) {
             body.add(segment);
         }
     }
 
-    private void addClaim(ClaimStatus claimStatus) {
-        Parsed837Claim claim = claimStatus.claim();
+    private void addClaim(Item item) {
+        Parsed837Claim claim = item.claim();
         Segment name = claim.patientName();
-        String member = claim.subscriber().first("NM1", "IL").get(9);
+        String member = claim.memberId();
         body.add(Segment.of(
                 "NM1", "QC", "1", name.get(3), name.get(4), name.get(5), "", "", member.isEmpty() ? "" : "MI", member));
         body.add(Segment.of("TRN", "2", claim.number()));
-        String reason = claimStatus.reason().replace(": ", " - ");
+        String reason = item.reason().replace(": ", " - ");
         body.add(Segment.of(
                 "STC",
-                status(claimStatus),
+                item.codes(),
                 route.day(),
-                claimStatus.isRejected() ? "U" : "WQ",
-                charges(List.of(claimStatus)),
+                item.isRejected() ? "U" : "WQ",
+                charges(List.of(item)),
                 "",
                 "",
                 "",
@@ -136,14 +175,14 @@ final class Status277Writer {
                 "",
                 "",
                 reason.substring(0, Math.min(reason.length(), MAX_TEXT_LENGTH)).strip()));
-        if (claimStatus.isClaim()) {
+        if (item.isStored()) {
             body.add(Segment.of("REF", "1K", claim.id()));
         }
         if (claim.claimLevel().first("REF", "D9").exists()) {
             body.add(claim.claimLevel().first("REF", "D9"));
         }
         if (claim.isInstitutional()) {
-            body.add(Segment.of("REF", "BLT", claim.clm().get(5) + Claim837Mapper.frequency(claim)));
+            body.add(Segment.of("REF", "BLT", claim.clm().get(5, 1) + Claim837Mapper.frequency(claim)));
         }
         Segment dates = claim.claim().first("DTP", claim.isInstitutional() ? "434" : "472");
         if (dates.exists()) {
@@ -172,14 +211,14 @@ final class Status277Writer {
         return level;
     }
 
-    private static String charges(List<ClaimStatus> claims) {
+    private static String charges(List<Item> claims) {
         return ElementParser.format(
                 claims.stream().map(Status277Writer::charge).reduce(BigDecimal.ZERO, BigDecimal::add));
     }
 
-    private static BigDecimal charge(ClaimStatus claimStatus) {
+    private static BigDecimal charge(Item item) {
         try {
-            return ElementParser.amount(claimStatus.claim().clm(), 2);
+            return ElementParser.amount(item.claim().clm(), 2);
         } catch (X12Exception noAmount) {
             return BigDecimal.ZERO;
         }

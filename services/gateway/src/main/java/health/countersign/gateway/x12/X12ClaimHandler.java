@@ -15,6 +15,7 @@ import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Parses X12 837 claim files and delivers their claims to the FHIR server. Each claim is stored as a separate message.
@@ -59,7 +60,8 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
         Parsed837Claim source = ClaimFile.singleClaim(content);
         ObjectNode claim = Claim837Mapper.of(source);
         return fhir.read("Claim/" + source.id())
-                .compose(stored -> stored.filter(existing -> !PatientClaimHistory.isWithdrawn(existing))
+                .compose(stored -> stored.filter(
+                                existing -> !existing.path("status").asText().equals("entered-in-error"))
                         .map(existing -> Future.succeededFuture(duplicateResult(existing)))
                         .orElseGet(() -> ClaimPatientMatcher.find(source, fhir)
                                 .compose(patients -> write(source, claim, patients, fhir))))
@@ -72,6 +74,11 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
     /** Returns the result for a claim that was submitted before, possibly in another file. */
     private static DeliveryResult duplicateResult(ObjectNode existing) {
         String name = "Claim/" + existing.path("id").asText();
+        if (PatientClaimHistory.isWithdrawn(existing)) {
+            return DeliveryResult.refused(
+                    "claim-voided: This claim was already submitted as %s and has since been voided. To"
+                            + " bill it again, give it a new claim number (CLM01).".formatted(name));
+        }
         return PatientClaimHistory.isReplaced(existing)
                 ? DeliveryResult.refused(
                         "claim-replaced: This claim was already submitted as %s and has since been replaced."
@@ -84,14 +91,14 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
             Parsed837Claim source, ObjectNode claim, List<MatchedPatient> patients, FhirServer fhir) {
         if (Claim837Mapper.frequency(source).equals(Claim837Mapper.VOID)) {
             return findPriorClaim(source, claim, patients, fhir)
-                    .compose(prior -> put(prior.put("status", "cancelled"), fhir));
+                    .compose(prior -> new ClaimWriter(fhir).put(prior.put("status", "cancelled")));
         }
         return new ClaimEncounterFinder(service, settings)
                 .find(source, patients)
                 .compose(found -> {
                     link(claim, found);
                     if (!Claim837Mapper.frequency(source).equals(Claim837Mapper.REPLACEMENT)) {
-                        return put(claim, fhir);
+                        return create(source, claim, fhir);
                     }
                     return findPriorClaim(source, claim, patients, fhir).compose(prior -> {
                         ObjectNode related = claim.withArray("related").addObject();
@@ -100,13 +107,24 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
                         related.set(
                                 "relationship",
                                 Claim837Mapper.concept(Claim837Mapper.HL7 + "ex-relatedclaimrelationship", "prior"));
-                        return put(claim, fhir);
+                        return create(source, claim, fhir);
                     });
                 });
     }
 
+    private Future<DeliveryResult> create(Parsed837Claim source, ObjectNode claim, FhirServer fhir) {
+        return fhir.search(
+                        "Coverage",
+                        Map.of("patient", claim.at("/patient/reference").asText()))
+                .map(coverages -> new ClaimCoverageChecker(settings, source).check(claim, coverages))
+                .compose(warnings -> new ClaimWriter(fhir)
+                        .create(claim, Buffer.buffer(source.toInterchange()))
+                        .map(result -> result.withWarnings(warnings)));
+    }
+
     private static void link(ObjectNode claim, List<Visit> visits) {
         claim.putObject("patient").put("reference", "Patient/" + visits.get(0).patient());
+        claim.path("contained").forEach(response -> ((ObjectNode) response).set("patient", claim.get("patient")));
         for (int line = 0; line < visits.size(); line++) {
             claim.withArray("/item/" + line + "/encounter")
                     .addObject()
@@ -134,18 +152,5 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
                     }
                     return priors.get(0);
                 });
-    }
-
-    private static Future<DeliveryResult> put(ObjectNode claim, FhirServer fhir) {
-        ObjectNode bundle = FhirServer.JSON.createObjectNode();
-        ObjectNode entry = bundle.put("resourceType", "Bundle")
-                .put("type", "batch")
-                .putArray("entry")
-                .addObject();
-        entry.set("resource", claim);
-        entry.putObject("request")
-                .put("method", "PUT")
-                .put("url", "Claim/" + claim.path("id").asText());
-        return fhir.write(bundle);
     }
 }

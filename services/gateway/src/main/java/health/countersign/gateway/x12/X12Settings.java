@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param zone the time zone of the dates in claims and responses
  * @param providers maps a provider's National Provider Identifier (NPI) to the organization that records the provider's
  *     visits. A provider needs an entry here if that organization's Encounters contain no NPI.
+ * @param payers the known payers, by their X12 payer id
  * @param takeTests whether to submit claims from files that are marked as test data (in ISA15)
  * @param folder the claims folder; files are read from its {@code in} directory, and responses are written to its
  *     {@code out} directory
@@ -24,6 +25,7 @@ import java.util.Optional;
 public record X12Settings(
         @Default("UTC") String zone,
         Map<String, OrganizationId> providers,
+        Map<String, PayerSettings> payers,
         @Default("false") boolean takeTests,
         Optional<Path> folder,
         @Default("5s") Duration settle,
@@ -41,6 +43,30 @@ public record X12Settings(
         if (remittances.isZero()) {
             throw new IllegalArgumentException("'remittances' must be a positive duration");
         }
+    }
+
+    /**
+     * The settings of one payer.
+     *
+     * @param member the member organization that adjudicates the payer's claims
+     * @param taxId the payer's employer identification number, for TRN03 of the 835
+     * @param phone the number of the payer's technical contact, for the 835
+     */
+    public record PayerSettings(
+            Optional<OrganizationId> member,
+            Optional<PayerAddress> address,
+            Optional<String> taxId,
+            Optional<String> phone) {
+        public PayerSettings {
+            if (taxId.filter(id -> !id.matches("\\d{9}")).isPresent()) {
+                throw new IllegalArgumentException("requires nine digits for 'tax-id'");
+            }
+        }
+    }
+
+    PayerSettings payer(String id) {
+        return payers.getOrDefault(
+                id, new PayerSettings(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
     ZoneId timeZone() {

@@ -28,11 +28,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClaimFileTest {
+    @RegisterExtension
+    static final Pyx12Extension PYX12 = new Pyx12Extension();
+
     private static final Instant AT = Instant.parse("2026-03-11T09:30:00Z");
 
     @Test
@@ -133,7 +138,7 @@ class ClaimFileTest {
     void rejectsClaimWithWrongTotalAndAcceptsTheOther() {
         ClaimFileSubmissionReport report = report(read(PROFESSIONAL.replace("P-1001*185.50", "P-1001*185.51")));
 
-        assertThat(ExampleClaimFiles.segments(report.acknowledgment()))
+        assertThat(PYX12.segments(report.acknowledgment()))
                 .containsSequence("AK1*HC*4711*005010X222A1", "AK2*837*0001*005010X222A1", "IK5*A", "AK9*A*1*1*1");
         assertThat(ExampleClaimFiles.segments(report.status()))
                 .containsSubsequence(
@@ -194,7 +199,7 @@ class ClaimFileTest {
         assertThat(file.messages())
                 .singleElement()
                 .matches(stored -> stored.rejection().isPresent());
-        assertThat(ExampleClaimFiles.segments(report(file).acknowledgment())).contains(segment);
+        assertThat(PYX12.segments(report(file).acknowledgment())).contains(segment);
         assertThat(report(file).status()).isEmpty();
     }
 
@@ -203,6 +208,44 @@ class ClaimFileTest {
         ClaimFile file = read(PROFESSIONAL.replace("SE*57", "SE*5").replace("P-1002*90", "P-1002*500"));
 
         assertThat(file.problems()).hasSize(2).last().asString().startsWith("Claim P-1002: items-do-not-add-up");
+    }
+
+    @Test
+    void statusHasTheTotalsOfEachProvider() {
+        assertThat(PYX12.segments(report(read(INSTITUTIONAL)).status()))
+                .containsSequence("TRN*1*0", "STC*A1:19:PR**WQ*9400", "QTY*QA*1", "AMT*YU*9400");
+    }
+
+    @Test
+    void storedClaimIsAValid837() {
+        assertThat(PYX12.segments(
+                        read(INSTITUTIONAL).messages().get(0).content().toString()))
+                .filteredOn(segment -> segment.startsWith("CLM"))
+                .containsExactly("CLM*I-2001*9400***11:A:1**A*Y*Y");
+    }
+
+    @Test
+    void controlNumbersMayDifferInLeadingZeros() {
+        assertThat(read(PROFESSIONAL.replace("GE*1*4711", "GE*1*004711").replace("IEA*1*000004711", "IEA*1*4711"))
+                        .problems())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FROM 10:30 TO 11:15", "NOTE: SEE ABOVE", "4 CM^2", "A:B^C:D^E"})
+    void separatorInFreeTextCutsNothing(String text) {
+        ClaimFile file = read(PROFESSIONAL
+                .replace("REF*G1*AUTH-77", "NTE*ADD*" + text)
+                .replace("HC:J1100", "HC:J1100:::::" + text)
+                .replace("LAKESIDE FAMILY PRACTICE", text));
+
+        JsonNode claim =
+                Claim837Mapper.of(ClaimFile.singleClaim(file.messages().get(0).content()));
+
+        assertThat(Stream.of("/supportingInfo/0/valueString", "/item/1/productOrService/text", "/provider/display")
+                        .map(path -> claim.at(path).asText()))
+                .containsOnly(text);
+        assertThat(claim.at("/provider/identifier/value").asText()).isEqualTo("1234567893");
     }
 
     @Test

@@ -4,12 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.x12.syntax.ContentIdGenerator;
+import health.countersign.platform.settings.Settings;
 import java.io.IOException;
-import java.time.ZoneOffset;
+import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class Remittance835WriterTest {
+    @RegisterExtension
+    static final Pyx12Extension PYX12 = new Pyx12Extension();
+
     private final ObjectNode claim = Claim837Mapper.of(
             ExampleClaimFiles.read(ExampleClaimFiles.PROFESSIONAL).claims().get(0));
 
@@ -85,6 +95,187 @@ class Remittance835WriterTest {
                 .containsExactly(payments(explanation).get(0).key());
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "eligible=0 benefit=0/197|CAS*OA*197*150",
+                "eligible=0/204 benefit=0|CAS*OA*204*150",
+                "CO=150/29|CAS*CO*29*150",
+                "CO=/29|CAS*CO*29*150",
+                "eligible=100 benefit=0/119|CAS*CO*45*50 CAS*OA*119*100",
+                "eligible=100 PR=50/45 benefit=100|CAS*PR*45*50",
+                "noncovered=30/96 copay=20 benefit=100|CAS*OA*96*30 CAS*PR*3*20",
+                "eligible=0 benefit=0|CAS*OA*192*150",
+                "CO=/29 PR=/96 benefit=0|CAS*OA*192*150"
+            })
+    void reportsOnlyTheReasonsThatThePayerGave(String firstLine, String expected) throws IOException {
+        ObjectNode response = decision(firstLine, "benefit=35.5");
+
+        assertThat(adjustments(remittance(response))).containsExactly(expected.split(" "));
+        assertThat(notices(response)).hasSize(expected.contains("*192*") ? 1 : 0);
+    }
+
+    @Test
+    void denialNeedsNoPaymentIfItExplainsTheWholeCharge() throws IOException {
+        assertThat(adjustments(remittance(decision("CO=150/29", "CO=/29"))))
+                .containsExactly("CAS*CO*29*150", "CAS*CO*29*35.5");
+        assertThat(payments(decision("CO=/29"))).isEmpty();
+        assertThat(notices(decision("CO=/29"))).extracting(PayerNotice::code).containsExactly("response-unusable");
+    }
+
+    @Test
+    void differencesInTwoLinesDoNotCancelOut() throws IOException {
+        assertThat(notices(decision("copay=20 benefit=140", "benefit=25.5")))
+                .extracting(PayerNotice::code)
+                .containsExactly("answer-unexplained");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "145.5, -40, a002, WO, 40",
+        "145.5, 40, a002, WO, 40",
+        "187, 1.5, L6, L6, -1.5",
+        "180, 5.5, other, CS, 5.5"
+    })
+    void offsetsAndInterestAreProviderLevelAdjustments(
+            BigDecimal check, BigDecimal adjustment, String reason, String code, String withheld) throws IOException {
+        ObjectNode response = decision("benefit=150", "benefit=35.5");
+        response.withObject("/payment/amount").put("value", check);
+        response.withObject("/payment/adjustment").put("value", adjustment);
+        response.withObject("/payment/adjustmentReason/coding/0")
+                .put("system", "https://x12.org/codes/provider-adjustment-reason-codes")
+                .put("code", reason);
+
+        assertThat(String.join("~", remittance(response)))
+                .contains(
+                        "BPR*I*" + check + "*",
+                        "*1*185.5*185.5*",
+                        code + ":" + claim.path("id").asText() + "*" + withheld + "~")
+                .doesNotContain("CAS*");
+    }
+
+    @Test
+    void paymentToThePatientPaysTheProviderNothing() throws IOException {
+        ObjectNode response = decision("benefit=150", "CO=35.5/97");
+        response.withObject("/payeeType/coding/0").put("code", "subscriber");
+        response.withObject("/payment/identifier").put("value", "HER-CHECK");
+
+        assertThat(String.join("~", remittance(response)))
+                .contains("BPR*H*0*", "*185.5*0*150*", "CAS*PR*100*150")
+                .doesNotContain("HER-CHECK");
+    }
+
+    @Test
+    void reversalMirrorsTheOriginalReasonByReason() throws IOException {
+        List<String> segments = remittance(
+                decision("eligible=100 copay=20 benefit=80", "CO=35.5/97"),
+                claimResponse("\"payment\": {\"amount\": {\"value\": -80}}"));
+
+        assertThat(adjustments(segments))
+                .containsExactly(
+                        "CAS*PR*3*20",
+                        "CAS*CO*45*50",
+                        "CAS*CO*97*35.5",
+                        "CAS*PR*3*-20",
+                        "CAS*CO*45*-50",
+                        "CAS*CO*97*-35.5");
+    }
+
+    @Test
+    void denialIsReversedByNegatedAmounts() throws IOException {
+        assertThat(remittance(decision("CO=150/197", "CO=35.5/197"), decision("CO=-150/197", "CO=-35.5/197")))
+                .anyMatch(segment -> segment.startsWith("CLP*P-1001*22*-185.5*0*"));
+    }
+
+    @Test
+    void namesThePayerThatRespondedWithItsSettings() throws IOException {
+        ObjectNode response = decision("benefit=150", "benefit=35.5");
+        response.putObject("insurer")
+                .put("display", "NORTHERN")
+                .putObject("identifier")
+                .put("value", "87726");
+        Map<String, String> address =
+                Map.of("street", "1 MAIN ST", "city", "DULUTH", "state", "MN", "postal-code", "55802");
+        X12Settings settings = Settings.of(
+                X12Settings.class,
+                Map.of(
+                        "payers",
+                        Map.of("87726", Map.of("address", address, "tax-id", "410000009", "phone", "5550100200"))));
+
+        assertThat(PYX12.segments(Remittance835Writer.write(payments(response), "office", settings)))
+                .containsSequence(
+                        "N1*PR*NORTHERN",
+                        "N3*1 MAIN ST",
+                        "N4*DULUTH*MN*55802",
+                        "REF*2U*87726",
+                        "PER*BL*NORTHERN*TE*5550100200")
+                .anyMatch(segment -> segment.endsWith("*1410000009"))
+                .anyMatch(segment -> segment.startsWith("CLP*P-1001*2*"));
+    }
+
+    @Test
+    void paymentKeepsTheKeyThatReleasedJournalsStored() throws IOException {
+        assertThat(payments(decision("benefit=80.00")).get(0).key())
+                .isEqualTo(ContentIdGenerator.uuid(claim.path("id").asText() + " 80 0")
+                        .toString());
+    }
+
+    @Test
+    void folderWaitsUntilACheckIsComplete() throws IOException {
+        ObjectNode response = decision("benefit=80");
+        response.withObject("/payment/identifier").put("value", "CHECK-9");
+        Instant received = PatientClaimHistory.received(response);
+
+        assertThat(ClaimFolderPoller.settledTransfers(payments(response), received.minusSeconds(1)))
+                .isEmpty();
+        assertThat(ClaimFolderPoller.settledTransfers(payments(response), received))
+                .hasSize(1);
+    }
+
+    @Test
+    void rejectionIsReportedUntilThePayerDecides() throws IOException {
+        ObjectNode rejection =
+                claimResponse("\"disposition\": \"Unknown member\"").put("outcome", "error");
+
+        assertThat(notices(rejection))
+                .extracting(PayerNotice::reason)
+                .containsExactly("payer-rejected: PRAIRIE MUTUAL rejected the claim. Unknown member");
+        assertThat(notices(rejection, decision("benefit=150", "benefit=35.5"))).isEmpty();
+    }
+
+    /** Builds a response from the adjudications of each line, which are written as {@code category=amount/reason}. */
+    private static ObjectNode decision(String... lines) throws IOException {
+        ObjectNode response = claimResponse("\"item\": []");
+        for (int line = 0; line < lines.length; line++) {
+            ObjectNode item = response.withArray("item").addObject().put("itemSequence", line + 1);
+            for (String text : lines[line].split(" ", -1)) {
+                String[] parts = text.split("[=/]", -1);
+                ObjectNode adjudication = item.withArray("adjudication").addObject();
+                adjudication.withObject("/category/coding/0").put("code", parts[0]);
+                if (!parts[1].isEmpty()) {
+                    adjudication.putObject("amount").put("value", new BigDecimal(parts[1]));
+                }
+                if (parts.length > 2) {
+                    adjudication.set(
+                            "reason",
+                            Claim837Mapper.concept("https://x12.org/codes/claim-adjustment-reason-codes", parts[2]));
+                }
+            }
+        }
+        return response;
+    }
+
+    private static List<String> adjustments(List<String> segments) {
+        return segments.stream().filter(segment -> segment.startsWith("CAS")).toList();
+    }
+
+    private List<PayerNotice> notices(ObjectNode... responses) {
+        return PayerReport.of(
+                        FhirServer.JSON.createObjectNode(), new PatientClaimHistory(List.of(claim), List.of(responses)))
+                .notices();
+    }
+
     private static String adjudication(String category, String amount) {
         return "{\"category\": {\"coding\": [{\"code\": \"%s\"}]}, \"amount\": {\"value\": %s}}"
                 .formatted(category, amount);
@@ -102,8 +293,8 @@ class Remittance835WriterTest {
                 FhirServer.JSON.createObjectNode(), claim, new PatientClaimHistory(List.of(claim), List.of(responses)));
     }
 
-    private List<String> remittance(ObjectNode response) {
-        return ExampleClaimFiles.segments(
-                Remittance835Writer.write(payments(response), "billing-office", ZoneOffset.UTC));
+    private List<String> remittance(ObjectNode... responses) {
+        return PYX12.segments(
+                Remittance835Writer.write(payments(responses), "billing-office", ExampleClaimFiles.SETTINGS));
     }
 }

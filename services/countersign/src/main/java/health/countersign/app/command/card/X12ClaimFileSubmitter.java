@@ -12,6 +12,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.gateway.x12.syntax.CleanedInterchangeText;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,6 +79,10 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
                             claim.getString("state"),
                             claim.getString("reason", claim.getString("claim", "")))
                     .stripTrailing());
+            claim.getJsonArray("warnings", JsonArray.of()).forEach(warning -> console.line("    warning: " + warning));
+        }
+        for (JsonObject notice : ConsortiumStatusFormatter.objects(report.getJsonArray("notices", JsonArray.of()))) {
+            console.line("  claim %s  %s".formatted(notice.getString("number"), notice.getString("reason")));
         }
         responseDir.ifPresent(folder -> saveResponses(folder, file, report.getJsonObject("answers")));
         List<String> undelivered = claims.stream()

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.IntStream;
 
 /** Reads X12 segments and validates their envelopes, using StAEDI. */
 public final class InterchangeReader {
@@ -35,21 +36,25 @@ public final class InterchangeReader {
     private final List<Group> groups = new ArrayList<>();
     private final List<TransactionSet> sets = new ArrayList<>();
     private final List<Segment> body = new ArrayList<>();
-    private final List<List<String>> elements = new ArrayList<>();
+    private final List<List<StringBuilder>> elements = new ArrayList<>();
     private final Set<EDIStreamValidationError> errors = EnumSet.noneOf(EDIStreamValidationError.class);
+    private final Delimiters delimiters;
     private Segment interchange = Segment.NONE;
     private Segment group = Segment.NONE;
     private Segment set = Segment.NONE;
     private String tag = "";
     private int count;
     private boolean isComposite;
+    private boolean isRepetition;
 
-    private InterchangeReader() {}
+    private InterchangeReader(Delimiters delimiters) {
+        this.delimiters = delimiters;
+    }
 
     /** Returns all interchanges of a file. Throws {@link X12Exception} if one of them cannot be read. */
     public static List<Interchange> read(byte[] file) {
         return CleanedInterchangeText.of(file).stream()
-                .map(text -> new InterchangeReader().read(text))
+                .map(text -> new InterchangeReader(text.delimiters()).read(text))
                 .toList();
     }
 
@@ -80,19 +85,19 @@ public final class InterchangeReader {
                 errors.clear();
             }
             case START_COMPOSITE -> {
-                elements.add(new ArrayList<>());
+                startElement(reader);
                 isComposite = true;
             }
             case END_COMPOSITE -> isComposite = false;
             case ELEMENT_DATA -> {
                 if (!isComposite) {
-                    elements.add(new ArrayList<>());
+                    startElement(reader);
                 }
-                elements.get(elements.size() - 1).add(reader.getText().strip());
+                addComponent(reader.getText());
             }
             case END_SEGMENT ->
-                onSegmentEnd(
-                        new Segment(tag, elements.stream().map(List::copyOf).toList()));
+                onSegmentEnd(new Segment(
+                        tag, elements.stream().map(InterchangeReader::stripEnds).toList(), delimiters.component()));
             case ELEMENT_DATA_ERROR -> errors.add(reader.getErrorType());
             case SEGMENT_ERROR ->
                 throw X12Exception.unreadable("The segment %s is missing or out of place after segment %d (%s)."
@@ -100,6 +105,44 @@ public final class InterchangeReader {
             case ELEMENT_DATA_BINARY -> throw X12Exception.unreadable("Binary data (BIN) is not allowed in an 837.");
             default -> {}
         }
+    }
+
+    private void startElement(EDIStreamReader reader) {
+        isRepetition = reader.getLocation().getElementOccurrence() > 1 && !elements.isEmpty();
+        if (!isRepetition) {
+            elements.add(new ArrayList<>());
+        }
+    }
+
+    /** Adds a component. No element of an 837 repeats, so a repetition separator is part of the text. */
+    private void addComponent(String text) {
+        List<StringBuilder> components = elements.get(elements.size() - 1);
+        if (isRepetition && !components.isEmpty()) {
+            components
+                    .get(components.size() - 1)
+                    .append(delimiters.repetition())
+                    .append(text);
+        } else {
+            components.add(new StringBuilder(text));
+        }
+        isRepetition = false;
+    }
+
+    private static List<String> stripEnds(List<StringBuilder> components) {
+        return IntStream.range(0, components.size())
+                .mapToObj(index -> {
+                    String text = components.get(index).toString();
+                    text = index == 0 ? text.stripLeading() : text;
+                    return index == components.size() - 1 ? text.stripTrailing() : text;
+                })
+                .toList();
+    }
+
+    /** Returns whether the control numbers of a group or an interchange differ only in leading zeros. */
+    private boolean isSameNumber(Segment trailer) {
+        String expected = trailer.is("GE") ? group.get(6) : interchange.get(13);
+        return !trailer.is("SE")
+                && expected.replaceFirst("^0+", "").equals(trailer.get(2).replaceFirst("^0+", ""));
     }
 
     private void onSegmentEnd(Segment segment) {
@@ -141,7 +184,7 @@ public final class InterchangeReader {
                     "%s gives a count of '%s', but the actual count is %d."
                             .formatted(trailer.name(1), trailer.get(1), counted)));
         }
-        if (errors.contains(EDIStreamValidationError.CONTROL_REFERENCE_MISMATCH)) {
+        if (errors.contains(EDIStreamValidationError.CONTROL_REFERENCE_MISMATCH) && !isSameNumber(trailer)) {
             envelopeErrors.add(new EnvelopeError(
                     numberCode,
                     ("The control number in %s is '%s', which does not match the one in the corresponding"

@@ -19,6 +19,14 @@ public record Loop(List<Segment> segments) {
                 .orElse(Segment.NONE);
     }
 
+    /** Returns the first NM1 segment with the given entity code, and the segments up to the next NM1. */
+    public Loop party(String entity) {
+        return split("NM1").stream()
+                .filter(party -> party.first("NM1", entity).exists())
+                .findFirst()
+                .orElse(NONE);
+    }
+
     public Stream<Segment> all(String tag) {
         return segments.stream().filter(segment -> segment.is(tag));
     }

@@ -2,14 +2,17 @@ package health.countersign.gateway.x12.syntax;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * One X12 segment. A missing element or component reads as an empty string.
  *
  * @param elements the elements, each as a list of components
+ * @param separator the component separator with which the segment was read
  */
-public record Segment(String tag, List<List<String>> elements) {
-    public static final Segment NONE = new Segment("", List.of());
+public record Segment(String tag, List<List<String>> elements, char separator) {
+    public static final Segment NONE = of("");
 
     /** Creates a segment. Each element is a string, or a list of strings if it has components. */
     public static Segment of(String tag, Object... elements) {
@@ -19,12 +22,36 @@ public record Segment(String tag, List<List<String>> elements) {
                         .map(element -> element instanceof List<?> components
                                 ? components.stream().map(String::valueOf).toList()
                                 : List.of(String.valueOf(element)))
-                        .toList());
+                        .toList(),
+                Delimiters.DEFAULT.component());
     }
 
-    /** Returns the first component of an element. Elements are numbered from 1, as in the implementation guides. */
+    /** Returns the whole text of an element. Elements are numbered from 1, as in the implementation guides. */
     public String get(int element) {
-        return get(element, 1);
+        return rest(element, 1);
+    }
+
+    /**
+     * Returns the text of an element from a component on. Senders often use the component separator in free text, as
+     * in {@code 10:30}, and such a text must not be cut.
+     */
+    public String rest(int element, int component) {
+        return element > elements.size()
+                ? ""
+                : elements.get(element - 1).stream()
+                        .skip(component - 1L)
+                        .collect(Collectors.joining(String.valueOf(separator)))
+                        .strip();
+    }
+
+    /** Returns a copy without white space around its components. */
+    public Segment stripped() {
+        return new Segment(
+                tag,
+                IntStream.rangeClosed(1, elements.size())
+                        .mapToObj(this::components)
+                        .toList(),
+                separator);
     }
 
     public String get(int element, int component) {
@@ -33,7 +60,9 @@ public record Segment(String tag, List<List<String>> elements) {
     }
 
     public List<String> components(int element) {
-        return element > elements.size() ? List.of() : elements.get(element - 1);
+        return element > elements.size()
+                ? List.of()
+                : elements.get(element - 1).stream().map(String::strip).toList();
     }
 
     public boolean is(String wanted) {

@@ -1,0 +1,107 @@
+package health.countersign.gateway.x12;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.x12.syntax.X12Exception;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks the payer and the member id of an arriving claim against the settings and the patient's Coverage
+ * resources.
+ */
+record ClaimCoverageChecker(X12Settings settings, Parsed837Claim source) {
+    /**
+     * Adds a reference to the matching Coverage to the claim, and returns warnings for the billing office.
+     *
+     * @param stored the Coverage resources of the patient
+     * @throws X12Exception if the claim must be held, because its payer may not be a member
+     */
+    List<String> check(ObjectNode claim, List<ObjectNode> stored) {
+        List<ObjectNode> coverages = stored.stream()
+                .filter(coverage -> Set.of("active", "cancelled")
+                        .contains(coverage.path("status").asText()))
+                .toList();
+        requireKnownPayer(coverages);
+        List<ObjectNode> matches = coverages.stream()
+                .filter(coverage -> hasMemberId(coverage) && (namesPayer(coverage) || !hasPayerId(coverage)))
+                .toList();
+        if (matches.isEmpty()) {
+            return List.of("coverage-unknown: The patient has no Coverage with this payer and the member id '%s'."
+                    .formatted(source.memberId()));
+        }
+        Optional<ObjectNode> inForce = matches.stream()
+                .filter(coverage -> isInForce(coverage, claim.path("billablePeriod")))
+                .findFirst();
+        ObjectNode coverage = inForce.orElse(matches.get(0));
+        // Reviewers cannot resolve a reference to a Coverage on a linked card.
+        if (coverage.at("/beneficiary/reference").equals(claim.at("/patient/reference"))) {
+            claim.withObject("/insurance/0/coverage")
+                    .put("reference", "Coverage/" + coverage.path("id").asText());
+        }
+        return inForce.isPresent()
+                ? List.of()
+                : List.of("coverage-not-in-force: The coverage does not include all service dates (status"
+                        + " %s, start %s, end %s)."
+                                .formatted(
+                                        coverage.path("status").asText(),
+                                        coverage.at("/period/start").asText("none"),
+                                        coverage.at("/period/end").asText("none")));
+    }
+
+    private void requireKnownPayer(List<ObjectNode> coverages) {
+        boolean known = settings.payers().values().stream()
+                        .anyMatch(payer -> payer.member().isPresent())
+                ? member().isPresent()
+                : coverages.isEmpty()
+                        || coverages.stream().anyMatch(coverage -> namesPayer(coverage) || hasMemberId(coverage));
+        if (!known) {
+            throw new X12Exception(
+                    "payer-unknown",
+                    "The payer %s (%s) is not known as a member. Send the claim to it another way, or add"
+                            + " it to the gateway setting 'x12.payers'."
+                                    .formatted(
+                                            source.payer().get(3),
+                                            source.payer().get(9)));
+        }
+    }
+
+    private Optional<String> member() {
+        return settings.payer(source.payer().get(9)).member().map(OrganizationId::value);
+    }
+
+    private boolean namesPayer(JsonNode coverage) {
+        List<String> ids = coverage.path("payor").findValuesAsText("value");
+        return ids.contains(source.payer().get(9))
+                || member().filter(ids::contains).isPresent()
+                || coverage.path("payor").findValuesAsText("display").stream()
+                        .anyMatch(source.payer().get(3)::equalsIgnoreCase);
+    }
+
+    private static boolean hasPayerId(JsonNode coverage) {
+        return coverage.path("payor").findValue("identifier") != null;
+    }
+
+    private boolean hasMemberId(JsonNode coverage) {
+        return source.memberId().equals(coverage.path("subscriberId").textValue())
+                || coverage.path("identifier").findValuesAsText("value").contains(source.memberId());
+    }
+
+    /** Returns whether a Coverage includes the billed days. A canceled Coverage was in force until its end date. */
+    private static boolean isInForce(JsonNode coverage, JsonNode billed) {
+        String end = coverage.at("/period/end").asText();
+        return (coverage.path("status").asText().equals("active") || !end.isEmpty())
+                && isInOrder(
+                        coverage.at("/period/start").asText(),
+                        billed.path("start").asText())
+                && isInOrder(billed.path("end").asText(), end);
+    }
+
+    /** Compares two FHIR dates at the precision that both have. A missing date sets no limit. */
+    private static boolean isInOrder(String earlier, String later) {
+        int length = Math.min(earlier.length(), later.length());
+        return earlier.substring(0, length).compareTo(later.substring(0, length)) <= 0;
+    }
+}

@@ -1,0 +1,82 @@
+package health.countersign.gateway.x12;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.DeliveryResult;
+import health.countersign.gateway.delivery.FhirServer;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Writes a Claim to the FHIR server, with its own 837 as an attachment. */
+record ClaimWriter(FhirServer fhir) {
+    /** The size above which an entry may not fit into one change. A large attachment is stored separately. */
+    private static final int MAX_BYTES = 380_000;
+
+    private static final Set<String> ATTACHMENTS_UNAVAILABLE = Set.of("amendment-missing", "attachments-not-kept");
+
+    /** Writes a new Claim. If it is too large, the copies of its 837 are left out, with a warning. */
+    Future<DeliveryResult> create(ObjectNode claim, Buffer original) {
+        List<String> warnings = new ArrayList<>();
+        if (claim.toString().getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+            SupplementalSegmentMapper.remove(claim);
+            claim.remove("contained");
+            claim.path("insurance").forEach(insurance -> ((ObjectNode) insurance).remove("claimResponse"));
+            claim.removeIf(element -> element.isArray() && element.isEmpty());
+            warnings.add("claim-shortened: The claim is very large, so only its 837 has the supplemental"
+                    + " segments and the decisions of other payers.");
+        }
+        ObjectNode complete = claim.deepCopy();
+        new ClaimDiagnosisAndInfoMapper(complete)
+                .addInfo("837")
+                .putObject("valueAttachment")
+                .put("contentType", X12ClaimHandler.MEDIA_TYPE)
+                .put("data", Base64.getEncoder().encodeToString(original.getBytes()));
+        return put(complete)
+                .compose(result -> {
+                    if (Collections.disjoint(result.codes(), ATTACHMENTS_UNAVAILABLE)) {
+                        return Future.succeededFuture(result);
+                    }
+                    warnings.add(
+                            "original-not-stored: The 837 is not attached, because large attachments are unavailable.");
+                    return put(claim);
+                })
+                .map(result -> result.withWarnings(warnings));
+    }
+
+    Future<DeliveryResult> put(ObjectNode claim) {
+        ObjectNode bundle = FhirServer.JSON.createObjectNode();
+        ObjectNode entry = bundle.put("resourceType", "Bundle")
+                .put("type", "batch")
+                .putArray("entry")
+                .addObject();
+        entry.set("resource", claim);
+        entry.putObject("request")
+                .put("method", "PUT")
+                .put("url", "Claim/" + claim.path("id").asText());
+        return fhir.write(bundle);
+    }
+
+    /** Parses the 837 that {@link #create} has attached to a Claim. Returns empty if the Claim has no readable 837. */
+    static Optional<Parsed837Claim> original(JsonNode claim, X12Settings settings) {
+        return claim.path("supportingInfo").findValues("valueAttachment").stream()
+                .filter(attachment -> attachment.path("contentType").asText().equals(X12ClaimHandler.MEDIA_TYPE))
+                .flatMap(attachment ->
+                        ClaimFile.read(decode(attachment.path("data").asText()), settings).claims().stream())
+                .findFirst();
+    }
+
+    private static Buffer decode(String base64) {
+        try {
+            return Buffer.buffer(Base64.getMimeDecoder().decode(base64));
+        } catch (IllegalArgumentException invalid) {
+            return Buffer.buffer();
+        }
+    }
+}

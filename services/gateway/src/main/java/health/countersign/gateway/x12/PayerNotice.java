@@ -1,0 +1,102 @@
+package health.countersign.gateway.x12;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.gateway.x12.syntax.ContentIdGenerator;
+import health.countersign.gateway.x12.syntax.Envelope;
+import health.countersign.gateway.x12.syntax.Segment;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A fact about a claim response that needs the billing office's attention, and that an 835 cannot express. */
+record PayerNotice(JsonNode claim, JsonNode response, String code, String text) {
+    static final String REJECTED = "payer-rejected";
+
+    /** Returns the notices about the responses to a claim, given the decisions that were read from them. */
+    static List<PayerNotice> of(JsonNode claim, PatientClaimHistory history, List<InsurerPaymentDecision> decisions) {
+        List<PayerNotice> notices = new ArrayList<>();
+        history.responsesTo(claim).forEach(response -> {
+            ClaimResponseReader reader = new ClaimResponseReader(response);
+            if (reader.isRejection() && !isDecidedLater(claim, response, decisions)) {
+                notices.add(new PayerNotice(claim, response, REJECTED, describeRejection(claim, response)));
+            } else if (reader.isFinal() && reader.settle(claim).isEmpty()) {
+                notices.add(new PayerNotice(
+                        claim,
+                        response,
+                        "response-unusable",
+                        "There is no 835, because the response states neither a payment in the claim's"
+                                + " currency nor reasons for the whole charge. "
+                                + response.path("disposition").asText()));
+            }
+        });
+        for (InsurerPaymentDecision decision : decisions) {
+            BigDecimal unexplained = decision.settlement().unexplained();
+            if (unexplained.signum() != 0) {
+                notices.add(new PayerNotice(
+                        claim,
+                        decision.response(),
+                        "answer-unexplained",
+                        "The payer has not explained %s of the charge, which the 835 shows as OA 192. Ask"
+                                + " the payer before you write it off.".formatted(unexplained.toPlainString())));
+            }
+        }
+        return notices;
+    }
+
+    private static boolean isDecidedLater(JsonNode claim, JsonNode rejection, List<InsurerPaymentDecision> decisions) {
+        return decisions.stream()
+                .anyMatch(decision -> decision.payer().equals(Payer.of(claim, rejection))
+                        && !decision.received().isBefore(PatientClaimHistory.received(rejection)));
+    }
+
+    private static String describeRejection(JsonNode claim, JsonNode response) {
+        Stream<JsonNode> errors = response.path("error")
+                .valueStream()
+                .flatMap(error -> Stream.of("/code/coding/0/code", "/code/coding/0/display", "/code/text")
+                        .map(error::at));
+        return Stream.of(
+                        Stream.of(response.path("disposition")),
+                        errors,
+                        response.path("processNote").findValues("text").stream())
+                .flatMap(texts -> texts)
+                .filter(JsonNode::isTextual)
+                .map(JsonNode::asText)
+                .distinct()
+                .collect(Collectors.joining("; ", Payer.of(claim, response).name() + " rejected the claim. ", ""));
+    }
+
+    /** Returns the code and the text as one line. */
+    String reason() {
+        return code + ": " + text.replaceAll("\\p{Cntrl}", " ").strip();
+    }
+
+    /** Returns a string that identifies the notice and contains no personal data. */
+    String key() {
+        return ContentIdGenerator.uuid(claim.path("id") + " " + response.path("id") + " " + reason())
+                .toString();
+    }
+
+    /** Returns the 277CA for a rejection. Returns empty for other notices, and for a Claim without its 837. */
+    Optional<String> status(X12Settings settings) {
+        if (!code.equals(REJECTED)) {
+            return Optional.empty();
+        }
+        return ClaimWriter.original(claim, settings).map(source -> {
+            Envelope.Route route = Envelope.Route.replyTo(
+                    source.interchange(),
+                    source.group().header(),
+                    LocalDateTime.ofInstant(PatientClaimHistory.received(response), settings.timeZone()));
+            List<Segment> body = Status277Writer.of(
+                    List.of(new Status277Writer.Item(source, key(), List.of("A3", "21"), reason(), true)),
+                    route,
+                    LocalDate.ofInstant(PatientClaimHistory.received(claim), settings.timeZone()));
+            return route.write(Envelope.Kind.STATUS, List.of(Envelope.Kind.STATUS.content(0, body)), "");
+        });
+    }
+}
