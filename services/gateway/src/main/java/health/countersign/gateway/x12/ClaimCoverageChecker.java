@@ -43,12 +43,12 @@ record ClaimCoverageChecker(X12Settings settings, Parsed837Claim source) {
         }
         return inForce.isPresent()
                 ? List.of()
-                : List.of("coverage-not-in-force: The coverage does not include all service dates (status"
-                        + " %s, start %s, end %s)."
-                                .formatted(
-                                        coverage.path("status").asText(),
-                                        coverage.at("/period/start").asText("none"),
-                                        coverage.at("/period/end").asText("none")));
+                : List.of(("coverage-not-in-force: The coverage does not include all service dates (status"
+                                + " %s, start %s, end %s).")
+                        .formatted(
+                                coverage.path("status").asText(),
+                                coverage.at("/period/start").asText("none"),
+                                coverage.at("/period/end").asText("none")));
     }
 
     private void requireKnownPayer(List<ObjectNode> coverages) {
@@ -60,11 +60,9 @@ record ClaimCoverageChecker(X12Settings settings, Parsed837Claim source) {
         if (!known) {
             throw new X12Exception(
                     "payer-unknown",
-                    "The payer %s (%s) is not known as a member. Send the claim to it another way, or add"
-                            + " it to the gateway setting 'x12.payers'."
-                                    .formatted(
-                                            source.payer().get(3),
-                                            source.payer().get(9)));
+                    ("The payer %s (%s) is not known as a member. Send the claim to it another way, or add"
+                                    + " it to the gateway setting 'x12.payers'.")
+                            .formatted(source.payer().get(3), source.payer().get(9)));
         }
     }
 

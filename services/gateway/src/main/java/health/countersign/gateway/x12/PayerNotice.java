@@ -42,8 +42,9 @@ record PayerNotice(JsonNode claim, JsonNode response, String code, String text) 
                         claim,
                         decision.response(),
                         "answer-unexplained",
-                        "The payer has not explained %s of the charge, which the 835 shows as OA 192. Ask"
-                                + " the payer before you write it off.".formatted(unexplained.toPlainString())));
+                        ("The payer has not explained %s of the charge, which the 835 shows as OA 192. Ask"
+                                        + " the payer before you write it off.")
+                                .formatted(unexplained.toPlainString())));
             }
         }
         return notices;

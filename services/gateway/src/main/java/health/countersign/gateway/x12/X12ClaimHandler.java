@@ -76,8 +76,9 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
         String name = "Claim/" + existing.path("id").asText();
         if (PatientClaimHistory.isWithdrawn(existing)) {
             return DeliveryResult.refused(
-                    "claim-voided: This claim was already submitted as %s and has since been voided. To"
-                            + " bill it again, give it a new claim number (CLM01).".formatted(name));
+                    ("claim-voided: This claim was already submitted as %s and has since been voided. To"
+                                    + " bill it again, give it a new claim number (CLM01).")
+                            .formatted(name));
         }
         return PatientClaimHistory.isReplaced(existing)
                 ? DeliveryResult.refused(
