@@ -88,7 +88,8 @@ class UnbilledDisclosureFinderTest extends InMemoryConsortiumTestBase {
 
         assertThat(RequiredCitationFinder.requiredBy(claim)
                         .map(care -> care.reference().text() + " "
-                                + ClaimedCareEncounterResolver.of(claim, care)
+                                + ClaimedCareEncounterResolver.of(claim, care).stream()
+                                        .findFirst()
                                         .map(FhirReference::text)
                                         .orElse("-")))
                 .containsExactlyInAnyOrder(
