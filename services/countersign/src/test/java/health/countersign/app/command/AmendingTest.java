@@ -98,6 +98,15 @@ class AmendingTest {
     }
 
     @Test
+    void amendmentThatTakesEffectDuringTheLookupIsReportedAsInEffect() {
+        enactFirstAmendment();
+        String fingerprint = service.epoch().amendments().get(0).fingerprint().hex();
+        service.nextResponses.put("/v1/consortium/amendments", CanonicalJson.text(Map.of("amendments", List.of())));
+
+        as("insurer", "agree --fingerprint " + fingerprint).is(ExitCode.OK, "already in effect");
+    }
+
+    @Test
     void rejectsUnsignedAmendmentFromService() {
         Amendment unsigned = new AmendmentBuilder(Epoch.first(founded)).build();
         service.overrides.put(

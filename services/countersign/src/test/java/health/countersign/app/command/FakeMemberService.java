@@ -30,6 +30,9 @@ public final class FakeMemberService implements AutoCloseable {
      */
     public final Map<String, String> overrides = new ConcurrentHashMap<>();
 
+    /** Response bodies that replace only the next response for their path. */
+    final Map<String, String> nextResponses = new ConcurrentHashMap<>();
+
     /** The body of the last request, by path. */
     public final Map<String, String> requests = new ConcurrentHashMap<>();
 
@@ -58,7 +61,8 @@ public final class FakeMemberService implements AutoCloseable {
 
     private void serve(HttpServerRequest request, Buffer body) {
         requests.put(request.path(), body.toString());
-        String response = Optional.ofNullable(overrides.get(request.path()))
+        String response = Optional.ofNullable(nextResponses.remove(request.path()))
+                .or(() -> Optional.ofNullable(overrides.get(request.path())))
                 .orElseGet(() -> CanonicalJson.text(respond(request.method() + " " + request.path(), body)));
         request.response().setStatusCode(response.isEmpty() ? 404 : 200).end(response);
     }

@@ -74,12 +74,15 @@ final class SignAmendmentCommand extends ConsortiumWriteCommandBase {
         Optional<ConsortiumHistory> history =
                 given.isPresent() ? historyIfReachable(console, service) : Optional.of(service.history());
         if (history.isPresent() && isInForce(history.get(), given)) {
-            console.line("this amendment is already in effect");
-            return ExitCode.OK;
+            return reportInForce(console);
         }
         List<AmendmentFile> candidates = history.map(known -> pendingAmendments(service, known, given))
                 .orElseGet(() -> given.stream().toList());
         if (candidates.isEmpty()) {
+            // Other members' signatures may have put the amendment into effect since the history was fetched.
+            if (isInForce(service.history(), given)) {
+                return reportInForce(console);
+            }
             throw CommandFailure.no("no amendment is waiting for signatures");
         }
         if (fingerprint == null) {
@@ -119,6 +122,11 @@ final class SignAmendmentCommand extends ConsortiumWriteCommandBase {
             console.note(failure.getMessage());
             return Optional.empty();
         }
+    }
+
+    private static int reportInForce(Console console) {
+        console.line("this amendment is already in effect");
+        return ExitCode.OK;
     }
 
     private boolean isInForce(ConsortiumHistory history, Optional<AmendmentFile> given) {
