@@ -33,6 +33,21 @@ record AdjudicationList(List<JsonNode> elements) {
         return inCategory(category).flatMap(element -> amount(element).stream()).reduce(BigDecimal::add);
     }
 
+    /** Returns whether nothing is eligible or paid, and no adjustment states an amount. */
+    boolean isDenialWithoutAmount() {
+        return statedAdjustments().isEmpty()
+                && sum(ELIGIBLE)
+                        .or(() -> sum(BENEFIT))
+                        .filter(amount -> amount.signum() == 0)
+                        .isPresent();
+    }
+
+    AdjudicationList withoutEligible() {
+        return new AdjudicationList(elements.stream()
+                .filter(element -> categories(element).noneMatch(ELIGIBLE::equals))
+                .toList());
+    }
+
     /** Explains as much of the unpaid part of a charge as the elements allow. */
     Settlement settle(BigDecimal charge, BigDecimal paid) {
         List<Adjustment> adjustments = new ArrayList<>(statedAdjustments());

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -156,15 +157,25 @@ public final class ClaimResponseReader {
      * reported as lines, because it would hide differences that cancel out.
      */
     private Stream<Settlement> candidates(List<Settlement> itemized, Settlement sum) {
+        // The claim level must not hide the denial of an item, nor a reason that an item states.
+        boolean deniesItem = bySequence.values().stream()
+                .map(AdjudicationList::new)
+                .anyMatch(AdjudicationList::isDenialWithoutAmount);
         Stream<Settlement> ofClaim = Stream.of(header, totals)
+                .map(list -> deniesItem ? list.withoutEligible() : list)
                 .map(list -> list.settle(sum.charge(), sum.paid()))
-                .filter(settlement -> !settlement.adjustments().isEmpty());
+                .filter(settlement -> !settlement.adjustments().isEmpty())
+                .filter(settlement -> reasons(settlement).containsAll(reasons(sum)));
         List<Adjustment> ofBothLevels = Stream.concat(sum.allAdjustments(), header.statedAdjustments().stream())
                 .toList();
         return itemized.isEmpty()
                 ? Stream.concat(
                         ofClaim, Stream.of(sum, new Settlement(sum.charge(), sum.paid(), ofBothLevels, List.of())))
                 : Stream.concat(itemized.stream(), ofClaim);
+    }
+
+    private static Set<String> reasons(Settlement settlement) {
+        return settlement.allAdjustments().map(Adjustment::reason).collect(Collectors.toSet());
     }
 
     private static BigDecimal charge(JsonNode money, BigDecimal sign) {

@@ -124,6 +124,15 @@ class Remittance835WriterTest {
         assertThat(notices(decision("CO=/29"))).extracting(PayerNotice::code).containsExactly("response-unusable");
     }
 
+    @ParameterizedTest
+    @CsvSource({"CO=35.5/197, CAS*CO*197*35.5", "eligible=0 benefit=0, CAS*OA*192*35.5"})
+    void eligibleTotalDoesNotTurnADeniedLineIntoAWriteOff(String deniedLine, String expected) throws IOException {
+        ObjectNode response = decision("benefit=100", deniedLine);
+        response.putArray("total").add(FhirServer.JSON.readTree(adjudication("eligible", "100")));
+
+        assertThat(adjustments(remittance(response))).containsExactly("CAS*OA*192*50", expected);
+    }
+
     @Test
     void differencesInTwoLinesDoNotCancelOut() throws IOException {
         assertThat(notices(decision("copay=20 benefit=140", "benefit=25.5")))
