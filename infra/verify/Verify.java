@@ -851,7 +851,7 @@ public final class Verify {
             byte[] signed) {
         static final Set<String> KNOWN_FEATURES =
                 Set.of("attachments", "consent", "directory", "erasure", "groups", "handover", "numbers",
-                        "restrictions");
+                        "restrictions", "roles");
 
         static Amendment of(Object tree) {
             Map<String, Object> fields = new HashMap<>(object(tree));
@@ -1974,13 +1974,14 @@ public final class Verify {
 
         private static void readAudience(Map<String, Object> header) {
             Map<String, Object> audience = fields(header.get("audience"), "level", "members", "key", "index");
-            require(Set.of("R", "V").contains(string(audience.get("level"))), "the confidentiality level R or V");
+            require(Set.of("N", "R", "V").contains(string(audience.get("level"))), "the level N, R or V");
             require(
                     names(audience.get("members"), "a valid organization id").contains(string(header.get("author"))),
                     "an audience that includes the author");
             hex(audience.get("key"), 32);
             hex(audience.get("index"), 32);
-            require(header.get("section").equals("medical"), "an audience only in the medical section");
+            String sections = audience.get("level").equals("N") ? "billing|insurance" : "medical";
+            require(string(header.get("section")).matches(sections), "a level that fits the section");
         }
 
         private static void readRestrictions(Map<String, Object> header, Set<String> touched) {
@@ -2141,10 +2142,19 @@ public final class Verify {
             return usesOnlyEnabledFeatures(lane.epoch.features()) ? null : "form";
         }
 
+        /** The protocol feature {@code roles} adds writers to the billing and insurance sections. */
+        private boolean isLimitedWriter(Epoch epoch) {
+            Map<String, Set<String>> roles =
+                    Map.of("billing", Set.of("insurance", "medical"), "insurance", Set.of("billing", "medical"));
+            return epoch.features().contains("roles")
+                    && epoch.document.reads(author(), section())
+                    && epoch.document.members.get(author()).hasOneOf(roles.getOrDefault(section(), Set.of()));
+        }
+
         /** Only its owner writes a provider directory. On any other card, the author's roles decide. */
         private boolean authorMayWrite(Epoch epoch) {
             if (!epoch.features().contains("directory") || !card().matches("0{8}-.{4}-8.*")) {
-                return epoch.document.writes(author(), section());
+                return epoch.document.writes(author(), section()) || isLimitedWriter(epoch);
             }
             String owned = toHex(sha256(utf8("countersign/directory/" + author())))
                     .replaceFirst("(.{4})(.{3})(.{3})(.{12}).*", "00000000-$1-8$2-8$3-$4");

@@ -2,7 +2,7 @@
 import { counts, fingerprintOf, isDocument } from './amendment.js';
 import { base58, canonical, digest, isAscending, isSigned, sha256Hex, statement } from './hashes.js';
 
-const KNOWN_FORMS = ['attachments', 'consent', 'directory', 'erasure', 'groups', 'handover', 'numbers', 'restrictions'];
+const KNOWN_FORMS = ['attachments', 'consent', 'directory', 'erasure', 'groups', 'handover', 'numbers', 'restrictions', 'roles'];
 
 /** A policy such as `all(role:insurance, any(role:medical))` over these parties; it fails if they cannot satisfy it. */
 export function resolve(text, parties, author) {
@@ -36,12 +36,17 @@ export function resolve(text, parties, author) {
 export const satisfies = (signers, policy) => (typeof policy === 'string' ? signers.includes(policy)
   : policy.of.filter((part) => satisfies(signers, part)).length >= policy.need);
 
+const AUDIENCE_LEVELS = new Map([['medical', ['R', 'V']], ['billing', ['N']], ['insurance', ['N']]]);
+
+/** The roles that the protocol feature `roles` adds to the writers of a section. */
+const LIMITED_WRITERS = new Map([['billing', ['insurance', 'medical']], ['insurance', ['billing', 'medical']]]);
+
 /** The latest end of a restriction: the start of the year 10000. */
 const MAX_RESTRICTION_END = Date.UTC(10000, 0);
 
 /** @type {(header: any) => boolean} */
-const hasValidAudience = ({ audience: { level, members }, section, author }) => section === 'medical'
-  && ['R', 'V'].includes(level) && isAscending(members) && members.includes(author);
+const hasValidAudience = ({ audience: { level, members }, section, author }) => (AUDIENCE_LEVELS.get(section) ?? []).includes(level)
+  && isAscending(members) && members.includes(author);
 
 /** @type {(header: {restrictions: any[], section: string, touches: any[][]}) => boolean} */
 const hasValidRestrictions = ({ restrictions, section, touches }) => section === 'consent'
@@ -109,7 +114,10 @@ export class Agreement {
    * @param {{author: string, card: string, section: string}} header
    */
   #mayWrite({ author, card, section }) {
-    if (!this.forms.includes('directory') || !/^0{8}-.{4}-8/.test(card)) return this.#has(author, this.document.sections[section].writers);
+    if (!this.forms.includes('directory') || !/^0{8}-.{4}-8/.test(card)) {
+      return this.#has(author, this.document.sections[section].writers)
+        || (this.forms.includes('roles') && this.reads(author, section) && this.#has(author, LIMITED_WRITERS.get(section) ?? []));
+    }
     const owned = sha256Hex(`countersign/directory/${author}`).replace(/(.{4})(.{3})(.{3})(.{12}).*/, '00000000-$1-8$2-8$3-$4');
     return card === owned && section === 'identity' && this.reads(author, section);
   }

@@ -36,6 +36,7 @@ export function paid({ answers, payments }) {
 export const state = ({ claim, answers, payments }) => {
   if (claim.replacedBy) return words.replaced;
   if (caveat(claim.resource)) return caveat(claim.resource);
+  if (words.claimStates[claim.claimState]) return words.claimStates[claim.claimState];
   if (standing(answers).length) return said(standing(answers).map((each) => each.outcome ?? words.answered));
   return standing(payments).length ? words.settled : words.unanswered;
 };

@@ -251,6 +251,10 @@ const en = {
   settled: 'paid',
   answered: 'answered',
   replaced: 'replaced by a newer claim',
+  claimStates: {
+    submitted: 'not answered yet', rejected: 'rejected', answered: 'answered', denied: 'denied',
+    'paid-in-part': 'paid in part', paid: 'paid', reversed: 'reversed',
+  },
   reason: 'Remarks',
 
   waiting: 'Waits for others',
@@ -689,6 +693,10 @@ const de = {
   settled: 'bezahlt',
   answered: 'beantwortet',
   replaced: 'durch eine neuere Rechnung ersetzt',
+  claimStates: {
+    submitted: 'noch nicht beantwortet', rejected: 'zurückgewiesen', answered: 'beantwortet', denied: 'abgelehnt',
+    'paid-in-part': 'teilweise bezahlt', paid: 'bezahlt', reversed: 'Entscheidung zurückgenommen',
+  },
   reason: 'Anmerkungen',
 
   waiting: 'Wartet auf andere',

@@ -207,6 +207,12 @@ test('an answer without its claim is shown, and a payment is counted once', () =
   assert.deepEqual(bills(record).map((each) => [each.claim.id, paid(each), state(each)]), [['c', '€80.00', 'answered'], ['x', '', 'cancelled'], ['alone', '€80.00', 'answered']]);
 });
 
+test('a claim shows the state of its life cycle, not the outcome of its response', () => {
+  const answers = [{ resource: { outcome: 'complete' } }];
+  const shown = ['denied', 'paid-in-part', 'reversed'].map((claimState) => state({ claim: { claimState, resource: {} }, answers, payments: [] }));
+  assert.deepEqual(shown, ['denied', 'paid in part', 'reversed']);
+});
+
 test('a person has the name of today, and what a file has in its own way is shown as it is', () => {
   assert.equal(called({ name: [{ use: 'maiden', family: 'Old' }, { given: 'Ida', family: 'New' }] }), 'Ida New');
   assert.deepEqual([day('03.05.1973'), said({ value: '1,10', unit: 'mg/dl' })], ['03.05.1973', '1,10 mg/dl']);

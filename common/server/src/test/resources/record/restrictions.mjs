@@ -17,7 +17,7 @@ const changesOf = ({ transactions }) => transactions.flatMap(({ id, metadata }) 
 function serve(lane, organization, ids) {
   const changes = changesOf(lane);
   const entries = ids.map((id) => ({ type: 'Observation', id, version: changes.find((each) => each.leaves.length).change }));
-  const shown = { card, organization, sections: { identity: { entries: [] }, consent: { entries: [] }, medical: { readable: true, entries } } };
+  const shown = { card, organization, sections: { identity: { entries: [] }, consent: { entries: [] }, billing: { entries: [] }, medical: { readable: true, entries } } };
   const ask = async (path) => {
     if (path === '/v1/consortium') return consortium;
     if (path === '/v1/consortium/amendments') return { amendments: lane.amendments };
@@ -26,7 +26,7 @@ function serve(lane, organization, ids) {
   return [shown, ask];
 }
 
-for (const lane of [relabeled, hiding, excluded, lifted, misstated, switchedOff]) {
+for (const lane of [relabeled, hiding, excluded, lifted, misstated, switchedOff, lanes.hospitalClaim]) {
   assert.deepEqual((await complete(...serve(lane, 'hospital-b', []))).faults.map((fault) => fault.transaction), lane.faults);
 }
 assert.deepEqual([relabeled, hiding, excluded, lifted, misstated, switchedOff].map((lane) => lane.faults.length), [0, 0, 0, 0, 2, 2]);

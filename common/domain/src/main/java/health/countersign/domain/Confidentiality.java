@@ -5,6 +5,8 @@ package health.countersign.domain;
  * The constants are in ascending order of protection.
  */
 public enum Confidentiality {
+    /** The level of claims and related entries, which are withheld only from other insurers. No label selects it. */
+    NORMAL("N"),
     RESTRICTED("R"),
     VERY_RESTRICTED("V");
 
@@ -14,7 +16,7 @@ public enum Confidentiality {
         this.code = code;
     }
 
-    /** Returns the level with the given HL7 code, {@code R} or {@code V}. */
+    /** Returns the level with the given HL7 code, {@code N}, {@code R} or {@code V}. */
     public static Confidentiality of(String code) {
         return JsonTrees.byWireName(values(), Confidentiality::code, code, "confidentiality level");
     }
@@ -26,5 +28,10 @@ public enum Confidentiality {
     /** Returns whether a permission to read this level also permits reading the other level. */
     public boolean includes(Confidentiality other) {
         return compareTo(other) >= 0;
+    }
+
+    /** Returns whether a change of the given section can have this level. */
+    public boolean appliesTo(Section section) {
+        return this == NORMAL ? section == Section.BILLING || section == Section.INSURANCE : section == Section.MEDICAL;
     }
 }

@@ -3,6 +3,7 @@ package health.countersign.domain;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -206,7 +207,24 @@ public final class Epoch {
                     && section == Section.IDENTITY
                     && document.reads(author, section);
         }
-        return document.writes(author, section);
+        return document.writes(author, section) || isLimitedWriter(author, section);
+    }
+
+    /**
+     * Returns whether a member may write a section only because of {@link ProtocolFeature#ROLES}. Reviewers limit such
+     * a member to certain entries.
+     */
+    public boolean isLimitedWriter(OrganizationId author, Section section) {
+        Set<Role> roles =
+                switch (section) {
+                    case BILLING -> Set.of(Role.MEDICAL, Role.INSURANCE);
+                    case INSURANCE -> Set.of(Role.MEDICAL, Role.BILLING);
+                    default -> Set.of();
+                };
+        return allows(ProtocolFeature.ROLES)
+                && !document.writes(author, section)
+                && document.reads(author, section)
+                && document.organization(author).orElseThrow().roles().stream().anyMatch(roles::contains);
     }
 
     /** Returns whether the organization is allowed to approve or refuse the change. */

@@ -76,11 +76,12 @@ public record Header(
             Section section, OrganizationId author, List<Touch> touches, HeaderExtensions extensions) {
         if (extensions
                 .audience()
-                .filter(audience ->
-                        section != Section.MEDICAL || !audience.members().contains(author))
+                .filter(audience -> !audience.level().appliesTo(section)
+                        || !audience.members().contains(author))
                 .isPresent()) {
             throw new IllegalArgumentException(
-                    "a restricted change must write the medical section, and its audience must include its author");
+                    "a restricted change must have a level that fits its section, and its audience must"
+                            + " include its author");
         }
         if (!extensions.restrictions().stream()
                 .allMatch(restriction -> section == Section.CONSENT
@@ -136,6 +137,13 @@ public record Header(
     public boolean isWithheldFrom(OrganizationId organization) {
         return audience()
                 .filter(audience -> !audience.members().contains(organization))
+                .isPresent();
+    }
+
+    /** Returns whether this is a restricted change that is withheld only from the insurers that it does not concern. */
+    public boolean isPayerRestricted() {
+        return audience()
+                .filter(audience -> audience.level() == Confidentiality.NORMAL)
                 .isPresent();
     }
 

@@ -59,6 +59,15 @@ public record Organization(OrganizationId id, String name, Set<Role> roles, Keys
                 "keys", keys.tree());
     }
 
+    /** Returns whether the organization provides care or bills for it. */
+    public boolean isProvider() {
+        return roles.contains(Role.MEDICAL) || roles.contains(Role.BILLING);
+    }
+
+    public boolean isInsurer() {
+        return roles.contains(Role.INSURANCE);
+    }
+
     /** Parses an organization strictly. */
     public static Organization of(Object tree) {
         return StrictObjectReader.read(

@@ -36,7 +36,12 @@ public enum ProtocolFeature {
      * Allows a patient's restrictions on sharing a card, and entries that only some organizations can read. See {@link
      * SharingRestriction} and {@link RestrictedAudience}.
      */
-    RESTRICTIONS;
+    RESTRICTIONS,
+    /**
+     * Lets hospitals bill, providers record a presented insurance card, and insurers record their payments. See {@link
+     * Epoch#isLimitedWriter}.
+     */
+    ROLES;
 
     private final String wire = name().toLowerCase(Locale.ROOT);
 

@@ -7,7 +7,7 @@ import java.util.List;
  * restricted key, which the other readers of its section do not get.
  *
  * @param level the confidentiality level of the change's entries
- * @param members the author and the organizations that the patient has named, in ascending order
+ * @param members the organizations that get the key, including the author, in ascending order
  * @param key the id of the restricted key
  * @param index the id of the section's index key. A reader outside the audience cannot decrypt the content, and checks
  *     a recovered index key against this id instead.

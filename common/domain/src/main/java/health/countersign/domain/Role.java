@@ -9,6 +9,10 @@ import java.util.regex.Pattern;
 public record Role(String value) implements Comparable<Role> {
     private static final Pattern PATTERN = Pattern.compile("[a-z][a-z0-9-]{1,62}");
 
+    public static final Role MEDICAL = new Role("medical");
+    public static final Role BILLING = new Role("billing");
+    public static final Role INSURANCE = new Role("insurance");
+
     public Role {
         if (!PATTERN.matcher(value).matches()) {
             throw new IllegalArgumentException(

@@ -9,6 +9,7 @@ import health.countersign.fhir.search.SearchParamType;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchParameterRegistry;
 import health.countersign.fhirapi.audit.AuditEventRenderer;
+import health.countersign.member.claim.LimitedWriterCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.rules.resource.DirectoryContentPolicy;
@@ -180,7 +181,9 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
         boolean goesToDirectory = self.epoch().allows(ProtocolFeature.DIRECTORY)
                 && DirectoryContentPolicy.allowsType(type)
                 && self.reads(section);
-        if (goesToDirectory || (self.writes(section) && !BUNDLE_ONLY_TYPES.contains(type))) {
+        if (goesToDirectory
+                || (new LimitedWriterCheck(self.epoch(), self.id()).mayWrite(type)
+                        && !BUNDLE_ONLY_TYPES.contains(type))) {
             interactions.addAll(WRITE_INTERACTIONS);
         }
         return interactions;
@@ -210,6 +213,8 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
             operation(operations, type, "match");
         } else if (type.equals("Observation")) {
             operation(operations, type, "lastn");
+        } else if (type.equals("CoverageEligibilityRequest")) {
+            operation(operations, type, "submit");
         }
         return resource;
     }

@@ -138,13 +138,14 @@ public final class BundleTestDriver implements AutoCloseable {
             results.put(
                     index, placement.response().map(BundleTestDriver::describe).orElse("same"));
         }
-        ChangePartitioner.of(plan.writes(), true).forEach(group -> {
-            String outcome = write(
-                    organization,
-                    RequestedResourceWrite.submission(
-                            group.stream().map(plan.writes()::get).toList(), ""));
-            group.forEach(index -> results.replace(index, outcome));
-        });
+        ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, false))
+                .forEach(group -> {
+                    String outcome = write(
+                            organization,
+                            RequestedResourceWrite.submission(
+                                    group.stream().map(plan.writes()::get).toList(), ""));
+                    group.forEach(index -> results.replace(index, outcome));
+                });
         return List.copyOf(results.values());
     }
 

@@ -13,12 +13,16 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewScope;
+import health.countersign.domain.Role;
 import health.countersign.domain.Section;
+import health.countersign.domain.SectionAccessRules;
 import health.countersign.domain.SharingRestriction;
 import health.countersign.domain.TouchKey;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Builds changes with version 3 headers, for the tests of all verifiers. The author is always hospital-a. */
 public record RestrictedLaneFixture(CardId card) {
@@ -55,6 +59,23 @@ public record RestrictedLaneFixture(CardId card) {
             lane.add(change(Map.of("section", section.wire(), "touches", List.of(Arrays.asList(keys, null)))));
         }
         return lane;
+    }
+
+    /** Adds a billing section that only billing offices write, and a restricted claim that the hospital wrote. */
+    public TestLaneBuilder addHospitalClaim(TestLaneBuilder lane) {
+        SectionAccessRules medical =
+                WITH_FEATURE.epoch().document().terms(Section.MEDICAL).orElseThrow();
+        SectionAccessRules billing =
+                new SectionAccessRules(Set.of(Role.BILLING), Set.of(Role.BILLING, Role.MEDICAL), medical.policy());
+        lane.enter(WITH_FEATURE.amend().terms(Section.BILLING, billing).agreed());
+        Map<String, Object> audience = new HashMap<>(audience());
+        audience.put("level", "N");
+        String keys = TouchKey.structural(card, TouchKey.keys(Section.BILLING)).hex();
+        Map<String, Object> tree =
+                lane.epoch().addition(card, Parties.ALL, HOSPITAL_A).tree();
+        tree.putAll(Map.of("v", 3L, "section", "billing", "audience", audience));
+        tree.putAll(Map.of("policy", billing.policy().text(), "touches", List.of(Arrays.asList(keys, null))));
+        return lane.add(lane.epoch().endorsed(Header.of(tree)));
     }
 
     /** Returns a very restricted change that the clinic can read, and hospital-b cannot. */

@@ -37,7 +37,12 @@ public record MemberApiRouter(
     /** Returns the OpenAPI document of all REST endpoints. */
     public static ObjectNode document() {
         return OpenApiLoader.load(
-                MemberApiRouter.class, "schemas.yaml", "reports.yaml", "consortium.yaml", "emergencies.yaml");
+                MemberApiRouter.class,
+                "schemas.yaml",
+                "reports.yaml",
+                "consortium.yaml",
+                "emergencies.yaml",
+                "billing.yaml");
     }
 
     /** Mounts the OpenAPI document and the page that displays it. */
@@ -83,6 +88,7 @@ public record MemberApiRouter(
         new EmergencyReviewApi(self, store, auditor).mount(router);
         new OwnCopyErasureApi(self, store, clock, auditor).mount(router);
         new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor).mount(router);
+        new BillingReportApi(self, store, clock, auditor).mount(router);
         new PeerAttachmentDownloadApi(self, store, context.files()).mount(router);
     }
 

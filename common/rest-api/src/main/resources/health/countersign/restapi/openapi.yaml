@@ -173,6 +173,86 @@ paths:
         "422": {$ref: "#/components/responses/Unprocessable"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/receivables:
+    get:
+      operationId: listReceivables
+      tags: [Cards]
+      summary: List claims across patients
+      description: |
+        Returns claims with their state, balance and age. An insurer gets only its own claims.
+        A page can be empty even though more pages follow, so continue until the response has no `next`. The rows of a
+        card stay together, so a page can exceed `limit`.
+      security: [{token: ["cards:read"]}]
+      parameters:
+        - name: list
+          in: query
+          description: Selects the claims.
+          schema: {type: string, enum: [open, unanswered, denied, underpaid, overdue, overpaid, all], default: open}
+        - name: due
+          in: query
+          description: The number of days after which an open balance is overdue.
+          schema: {type: integer, minimum: 0, maximum: 9999, default: 30}
+        - name: author
+          in: query
+          description: Returns only the entries that this organization wrote.
+          schema: {$ref: "#/components/schemas/OrganizationId"}
+        - name: format
+          in: query
+          description: With `csv`, the response is one file with all pages.
+          schema: {type: string, enum: [json, csv], default: json}
+        - name: after
+          in: query
+          description: The value of `next` from the previous page.
+          schema: {$ref: "#/components/schemas/CardId"}
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Purpose"
+      responses:
+        "200":
+          description: A page of rows, or the CSV file.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Receivables"}}
+            text/csv: {schema: {type: string}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/unbilled-visits:
+    get:
+      operationId: listUnbilledVisits
+      tags: [Cards]
+      summary: List finished visits that nobody has billed
+      description: |
+        Requires read access to the medical and billing sections.
+        A page can be empty even though more pages follow, so continue until the response has no `next`. The rows of a
+        card stay together, so a page can exceed `limit`.
+      security: [{token: ["cards:read"]}]
+      parameters:
+        - name: author
+          in: query
+          description: Returns only the entries that this organization wrote.
+          schema: {$ref: "#/components/schemas/OrganizationId"}
+        - name: format
+          in: query
+          description: With `csv`, the response is one file with all pages.
+          schema: {type: string, enum: [json, csv], default: json}
+        - name: after
+          in: query
+          description: The value of `next` from the previous page.
+          schema: {$ref: "#/components/schemas/CardId"}
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Purpose"
+      responses:
+        "200":
+          description: A page of rows, or the CSV file.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/UnbilledVisits"}}
+            text/csv: {schema: {type: string}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/possible-duplicates:
     get:
       operationId: listPossibleDuplicates

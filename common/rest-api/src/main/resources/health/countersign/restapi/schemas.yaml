@@ -300,6 +300,7 @@ Entry:
       type: string
       description: For a claim that was replaced, a reference to the claim that replaced it.
       example: Claim/17-corrected
+    claimState: {$ref: "#/components/schemas/ClaimState"}
     effect:
       type: string
       enum: [enforced, recorded-not-enforced]

@@ -83,11 +83,11 @@ public record ChangeContentEraser(SqlSession session) {
 
     /**
      * The SQL statements that delete the keys of a card's restricted changes. Key recovery can deliver such keys for a
-     * change that has no row in {@code proposals}. The only parameter of each statement is the card id.
+     * change that has no row in {@code proposals}. The parameters are the card id and the section.
      */
     private static final List<String> DELETE_RESTRICTED_KEYS = Stream.of("restricted_keys", "section_keys")
             .map(table -> "DELETE FROM " + table
-                    + " WHERE change_id IN (SELECT change_id FROM restricted_entries WHERE card = ?)")
+                    + " WHERE change_id IN (SELECT change_id FROM restricted_entries WHERE card = ? AND section = ?)")
             .toList();
 
     /** Returns the tables that have an erase statement. */
@@ -113,8 +113,9 @@ public record ChangeContentEraser(SqlSession session) {
                 .toList();
         new ErasureTombstoneWriter(session).record(erasure, covered);
         deleteContent(card, sections, covered);
-        if (sections.contains(Section.MEDICAL)) {
-            session.update("DELETE FROM restricted_entries WHERE card = ?", card.value());
+        for (Section section : sections) {
+            session.update(
+                    "DELETE FROM restricted_entries WHERE card = ? AND section = ?", card.value(), section.wire());
         }
         return covered.stream().anyMatch(stored -> stored.ciphertext().isPresent());
     }
@@ -169,9 +170,7 @@ public record ChangeContentEraser(SqlSession session) {
         STATEMENTS.values().forEach(statement -> session.update(statement, card.value()));
         for (Section section : sections) {
             SECTION_STATEMENTS.values().forEach(statement -> session.update(statement, card.value(), section.wire()));
-        }
-        if (sections.contains(Section.MEDICAL)) {
-            DELETE_RESTRICTED_KEYS.forEach(statement -> session.update(statement, card.value()));
+            DELETE_RESTRICTED_KEYS.forEach(statement -> session.update(statement, card.value(), section.wire()));
         }
     }
 

@@ -92,7 +92,7 @@ class RecordQuestionsIT {
         Locator claim = region("Claims").getByRole(AriaRole.ROW).filter(having("May 3, 2025"));
         assertThat(claim).containsText("$2,673.95");
         assertThat(claim).containsText("$2,070.72");
-        assertThat(claim).containsText("answered");
+        assertThat(claim).containsText("paid in part");
     }
 
     @Test

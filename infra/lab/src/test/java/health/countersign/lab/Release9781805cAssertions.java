@@ -86,6 +86,7 @@ record Release9781805cAssertions(ConsortiumDirectoryLayout files, ConsortiumClie
         assertThat(textAt(card, "/sections/consent/entries/0/resource/status")).isEqualTo("active");
         assertThat(text(BILLING_OFFICE, "/fhir/Claim/dae6b67d-a22f-384b-884b-04f214161817"))
                 .contains("185.5", "REL-C1");
+        assertThat(text(BILLING_OFFICE, "/v1/receivables?list=all")).contains("185.5", "REL-C1");
     }
 
     void erasedSectionStaysErased() {

@@ -228,6 +228,8 @@ class X12ClaimsIT extends X12GatewayTestBase {
                 "payor": [{"identifier": {"value": "60054"}}], "period": {"end": "2026-01-31"}
                 """.formatted(id));
 
+        assertThat(eligibility(id, "2026-01-31")).contains("\"inforce\":true");
+        assertThat(eligibility(id, "2026-02-01")).contains("\"inforce\":false");
         CommandResult byMember = submitUntilDecided(edit(claim("M", "1", "100", ""), "MI*W1", "MI*W48151623"));
         submit(edit(claim("COVERED", "1", "100", ""), "PI*60054", "PI*99887"));
 
@@ -285,6 +287,42 @@ class X12ClaimsIT extends X12GatewayTestBase {
 
         assertThat(submit(claim("L", "1", "100", notes)).text())
                 .contains("warning: claim-shortened", "warning: original-not-stored");
+    }
+
+    @Test
+    void visitMovesFromUnbilledToUnansweredToUnderpaid() throws IOException {
+        String visit = visit(
+                "hospital-a", patient("hospital-a", "MRN-DUE", "1975-04-03"), "2026-03-09T08:00:00-05:00", PRACTICE);
+        assertThat(get("hospital-a", "/v1/unbilled-visits").body().toString()).contains(visit);
+        assertThat(get(BILLING, "/v1/unbilled-visits").status()).isEqualTo(403);
+
+        submitUntilDecided(claim("DUE", "1", "100", "")).ok();
+        JsonObject claim = claims("insurer", "DUE", 1).get(0);
+        assertThat(get("insurer", "/v1/receivables?list=unanswered").body().toString())
+                .contains("\"DUE\"");
+        respondToClaim(claim, "60");
+
+        eventually(() -> {
+            assertThat(get("hospital-a", "/v1/unbilled-visits").body().toString())
+                    .doesNotContain(visit);
+            assertThat(get(BILLING, "/v1/receivables?list=underpaid&format=csv&limit=1")
+                            .body()
+                            .toString())
+                    .containsPattern("Ann Example.*\"DUE\".*paid-in-part.*100.00,60.00,0,0,40.00");
+        });
+    }
+
+    private static String eligibility(String patient, String day) {
+        String request = """
+                {"resourceType": "CoverageEligibilityRequest", "status": "active", "purpose": ["validation"],
+                 "patient": {"reference": "Patient/%s"}, "created": "2026-03-01", "servicedDate": "%s",
+                 "insurer": {"identifier": {"value": "60054"}}}
+                """.formatted(patient, day);
+        return client("insurer")
+                .post("/fhir/CoverageEligibilityRequest/$submit", Buffer.buffer(request), Map.of())
+                .await()
+                .body()
+                .toString();
     }
 
     /** Bills 100 dollars for the visit of a new patient, and returns the Claim as the insurer reads it. */

@@ -1,10 +1,12 @@
 package health.countersign.fhirapi.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
+import health.countersign.member.claim.ClaimPayerResolver;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.content.Content;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -34,15 +37,21 @@ public final class ChangePartitioner {
 
     private final Map<Integer, RequestedResourceWrite> writes;
     private final Map<String, Integer> indexes = new HashMap<>();
-    private final Map<Integer, Confidentiality> levels = new HashMap<>();
+    private final Map<Integer, String> audiences = new HashMap<>();
 
-    private ChangePartitioner(Map<Integer, RequestedResourceWrite> writes, boolean byConfidentiality) {
+    private ChangePartitioner(Map<Integer, RequestedResourceWrite> writes, Function<JsonNode, String> audienceKey) {
         this.writes = writes;
-        if (byConfidentiality) {
-            writes.forEach((index, write) ->
-                    SecurityLabels.of(write.entry().resource()).ifPresent(level -> levels.put(index, level)));
-        }
+        writes.forEach((index, write) -> audiences.put(index, audienceKey.apply(write.resource())));
         writes.forEach((index, write) -> indexes.put(key(write, write.entry().name()), index));
+    }
+
+    /** Returns the key by which to separate resources with different confidentiality levels, payers, or both. */
+    public static Function<JsonNode, String> audienceKey(boolean byConfidentiality, boolean byPayer) {
+        return resource -> SecurityLabels.of(resource)
+                        .filter(level -> byConfidentiality)
+                        .map(Confidentiality::code)
+                        .orElse("")
+                + (byPayer ? ClaimPayerResolver.groupingKey(resource) : "");
     }
 
     /** The card and section that all entries of a change share. */
@@ -52,12 +61,13 @@ public final class ChangePartitioner {
      * Splits the entries into changes. Each inner list has the Bundle indexes of one change's entries. The changes are
      * in the order in which they must be submitted.
      *
-     * @param byConfidentiality whether entries with different confidentiality levels go into different changes
+     * @param audienceKey entries with different keys go into different changes
      */
-    public static List<List<Integer>> of(Map<Integer, RequestedResourceWrite> writes, boolean byConfidentiality) {
-        ChangePartitioner groups = new ChangePartitioner(writes, byConfidentiality);
+    public static List<List<Integer>> of(
+            Map<Integer, RequestedResourceWrite> writes, Function<JsonNode, String> audienceKey) {
+        ChangePartitioner groups = new ChangePartitioner(writes, audienceKey);
         return groups.parts().stream()
-                .flatMap(part -> groups.separateLevels(groups.ordered(part)).stream())
+                .flatMap(part -> groups.separateAudiences(groups.ordered(part)).stream())
                 .flatMap(part -> groups.split(part).stream())
                 .toList();
     }
@@ -84,11 +94,11 @@ public final class ChangePartitioner {
     }
 
     /**
-     * Splits sorted entries into lists that each have one confidentiality level. An entry that references an entry of
-     * another level goes into a later list than that entry.
+     * Splits sorted entries into lists that each have one audience. An entry that references an entry of
+     * another audience goes into a later list than that entry.
      */
-    private Collection<List<Integer>> separateLevels(List<Integer> ordered) {
-        if (ordered.stream().noneMatch(levels::containsKey)) {
+    private Collection<List<Integer>> separateAudiences(List<Integer> ordered) {
+        if (ordered.stream().map(audiences::get).distinct().count() == 1) {
             return List.of(ordered);
         }
         Map<Integer, Integer> rounds = new HashMap<>();
@@ -97,19 +107,16 @@ public final class ChangePartitioner {
                     index,
                     dependencies(index).stream()
                             .filter(rounds::containsKey)
-                            .mapToInt(need -> rounds.get(need) + (levelOrder(need) == levelOrder(index) ? 0 : 1))
+                            .mapToInt(need ->
+                                    rounds.get(need) + (audiences.get(need).equals(audiences.get(index)) ? 0 : 1))
                             .max()
                             .orElse(0));
         }
         Comparator<Integer> sameList =
-                Comparator.<Integer, Integer>comparing(rounds::get).thenComparingInt(this::levelOrder);
+                Comparator.<Integer, Integer>comparing(rounds::get).thenComparing(index -> audiences.get(index));
         return ordered.stream()
                 .collect(Collectors.groupingBy(index -> index, () -> new TreeMap<>(sameList), Collectors.toList()))
                 .values();
-    }
-
-    private int levelOrder(int index) {
-        return levels.containsKey(index) ? List.of(Confidentiality.values()).indexOf(levels.get(index)) : -1;
     }
 
     private List<List<Integer>> split(List<Integer> part) {

@@ -1,7 +1,6 @@
 package health.countersign.fhirapi.write;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.ChangePartitioner;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.http.Problem;
@@ -62,8 +61,7 @@ public final class BundleExecutor {
 
     /** Writes all entries. */
     public Future<Completion> write() {
-        List<List<Integer>> groups =
-                ChangePartitioner.of(bundle.plan().writes(), writer.supports(ProtocolFeature.RESTRICTIONS));
+        List<List<Integer>> groups = ChangePartitioner.of(bundle.plan().writes(), writer.audienceKey());
         return bundle.request().isTransaction()
                 ? new TransactionBundleWriter(bundle, submitter, writer, results).write(groups)
                 : new BatchBundleWriter(bundle, submitter, writer, results, clock).write(groups);

@@ -1,21 +1,24 @@
 package health.countersign.fhirapi.write;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.plan.ChangePartitioner;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.audit.WriteAuditor;
+import health.countersign.member.card.PayerAudience;
 import health.countersign.member.citation.ClaimCitationCollector;
+import health.countersign.member.claim.LimitedWriterCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.http.Problem;
-import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.IdempotencyKeyTable;
@@ -29,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Submits the writes of FHIR clients idempotently, and waits for each change's outcome. Confined to one event loop. */
 public final class FhirWriter {
@@ -72,12 +76,20 @@ public final class FhirWriter {
 
     /** Returns whether this organization may write resources of the given supported type. */
     public boolean canWrite(String type) {
-        return self.writes(ResourceSectionTable.r4().sectionOf(type));
+        return new LimitedWriterCheck(self.epoch(), self.id()).mayWrite(type);
     }
 
     /** Returns this organization's provider directory, or empty if it cannot write one. */
     public Optional<CardId> directory(SqlSession session) {
         return self.directory(session);
+    }
+
+    /**
+     * Returns a function whose values differ for resources that need separate changes, because their readers differ.
+     */
+    Function<JsonNode, String> audienceKey() {
+        return ChangePartitioner.audienceKey(
+                supports(ProtocolFeature.RESTRICTIONS), new PayerAudience(self.epoch()).isEnforced());
     }
 
     /** Returns whether the consortium has enabled a protocol feature. */

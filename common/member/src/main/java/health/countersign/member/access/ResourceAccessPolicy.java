@@ -241,6 +241,7 @@ public final class ResourceAccessPolicy {
         return isWithheld(header)
                 ? !announcesWithheldEntries()
                 : header.audience()
+                        .filter(audience -> !header.isPayerRestricted())
                         .flatMap(audience -> guardian.filter(filter -> !filter.allows(header.card(), audience.level())))
                         .isPresent();
     }

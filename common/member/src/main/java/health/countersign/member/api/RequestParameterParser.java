@@ -58,7 +58,8 @@ public final class RequestParameterParser {
         return value -> Optional.of(value).filter(isValid).orElseThrow(IllegalArgumentException::new);
     }
 
-    private static Optional<String> matching(RoutingContext context, String name, String expected, String pattern) {
+    /** Returns an optional query parameter, which must match a regular expression. */
+    public static Optional<String> matching(RoutingContext context, String name, String expected, String pattern) {
         return parameter(context, name, expected, require(text -> text.matches(pattern)));
     }
 

@@ -28,6 +28,9 @@ public enum MandatoryRefusalReason {
             "The confidentiality level in the change's header does not match the security labels of its entries."),
     RESTRICTED_ENTRY_FOREIGN("The change restricts another organization's entry, or updates another organization's"
             + " restricted entry."),
+    AUDIENCE_UNFIT("The change withholds a claim from an organization that must review it, or shares it with one"
+            + " that has no access to the card."),
+    ROLE_EXCEEDED("The author's role does not allow it to write this entry, or another organization wrote the entry."),
     SECTION_ERASED("The card has been erased, or the change was written before its section was erased."),
     MUST_KEEP("The data cannot be erased yet, because the refusing organization must retain it."
             + " The 'pointer' field gives the retention date."),

@@ -20,17 +20,14 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
 
     /**
      * Returns whether a change's confidentiality level allows an organization to read the change. A committed
-     * restricted change may be read by its audience, and by the organizations that the patient currently names.
+     * restricted change may be read by its audience, and by the organizations that the patient currently names. A claim
+     * may be read by every organization except the other insurers.
      */
     public boolean mayRead(Proposal change, OrganizationId organization) {
         Header header = change.header();
         return !header.isWithheldFrom(organization)
                 || (self.document().reads(organization, header.section())
-                        && new ConsentAccessEvaluator(self, session, header.card())
-                                .named(
-                                        header.audience().orElseThrow().level(),
-                                        WallClock.system().instant())
-                                .containsKey(organization)
+                        && mayJoinAudience(header, organization)
                         && new PeerHistoryAccessPolicy(self, session, header.card())
                                 .grantsAccess(change, organization));
     }
@@ -54,6 +51,16 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
                         .allMatch(base -> base.author().equals(header.author()) && base.section() == Section.MEDICAL);
     }
 
+    private boolean mayJoinAudience(Header header, OrganizationId organization) {
+        return header.isPayerRestricted()
+                ? !new PayerAudience(self.epoch()).readsOnlyOwnClaims(organization)
+                : new ConsentAccessEvaluator(self, session, header.card())
+                        .named(
+                                header.audience().orElseThrow().level(),
+                                WallClock.system().instant())
+                        .containsKey(organization);
+    }
+
     private static boolean touchesOtherSections(Header header) {
         return Stream.of(Section.values())
                 .anyMatch(section ->
@@ -64,7 +71,7 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
     }
 
     /** Returns the header of a committed or proposed change. */
-    static Optional<Header> findHeader(SqlSession session, ChangeId change) {
+    public static Optional<Header> findHeader(SqlSession session, ChangeId change) {
         return new CommittedChangeTable(session)
                 .find(change)
                 .map(committed -> committed.evidence().header())

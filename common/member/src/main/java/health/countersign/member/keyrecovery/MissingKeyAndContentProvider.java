@@ -154,7 +154,7 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
             Optional<ContentGiven> content = key.flatMap(held -> content(change));
             if (content.isPresent()) {
                 Wrap wrap =
-                        wrapper.wrap(request.card(), Section.MEDICAL, key.orElseThrow(), Purpose.RESTRICTED, reader);
+                        wrapper.wrap(request.card(), request.section(), key.orElseThrow(), Purpose.RESTRICTED, reader);
                 records.put(change, List.of(new RestrictedKeyGiven(change, wrap), content.get()));
                 bytes += content.get().ciphertext().length();
             }

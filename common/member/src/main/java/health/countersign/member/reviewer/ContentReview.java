@@ -14,6 +14,7 @@ import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.RestrictionCheck;
 import health.countersign.member.card.StoredCardView;
+import health.countersign.member.claim.LimitedWriterCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
@@ -49,6 +50,9 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
         findings.addAll(citations.findings());
         checkDirectory(header, opened).ifPresent(reason -> findings.add(reason.finding()));
         checkRestrictions(header, opened, now).ifPresent(reason -> findings.add(reason.finding()));
+        new LimitedWriterCheck(self.epoch().at(header.consortium()).orElseGet(self::epoch), header.author())
+                .findViolation(session, header, opened.resources(), opened.keys())
+                .ifPresent(index -> findings.add(MandatoryRefusalReason.ROLE_EXCEEDED.at("/entries/" + index)));
         if (!findings.isEmpty()) {
             return new ReviewVerdict(findings, List.of());
         }

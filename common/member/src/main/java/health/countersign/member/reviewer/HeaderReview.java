@@ -15,6 +15,7 @@ import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.ledger.EpochTransactionRules;
 import health.countersign.member.card.CardHandoverApplier;
 import health.countersign.member.card.MandatoryRefusalReason;
+import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.card.RestrictionCheck;
 import health.countersign.member.card.RestrictionCheck.Violation;
@@ -102,6 +103,11 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
         if (context.epoch().allows(ProtocolFeature.RESTRICTIONS)
                 && !RestrictedEntryAccess.touchesOnlyOwnEntries(session, header)) {
             return Optional.of(MandatoryRefusalReason.RESTRICTED_ENTRY_FOREIGN);
+        }
+        if (header.isPayerRestricted()
+                && !new PayerAudience(context.epoch().at(header.consortium()).orElseGet(context::epoch))
+                        .isValid(header)) {
+            return Optional.of(MandatoryRefusalReason.AUDIENCE_UNFIT);
         }
         return restrictionViolation(header, now).map(violation -> MandatoryRefusalReason.RESTRICTION_VIOLATED);
     }

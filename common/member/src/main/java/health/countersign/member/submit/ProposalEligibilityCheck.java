@@ -37,7 +37,9 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
                         .expectedParties(submission.card())
                         .orElseThrow(DependencyPendingException::card);
         Section section = submission.section();
-        requireWriter(self, epoch, section, parties);
+        if (!epoch.isLimitedWriter(self.id(), section) || !epoch.isParty(parties, self.id())) {
+            requireWriter(self, epoch, section, parties);
+        }
         if (epoch.allows(ProtocolFeature.ERASURE)) {
             requireNotErased(session, submission.card());
         }

@@ -24,6 +24,7 @@ import health.countersign.domain.Wrap;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.RestrictionCheck;
 import health.countersign.member.card.StoredCardView;
+import health.countersign.member.claim.LimitedWriterCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.SectionKeyResolver.ResolvedKeys;
 import health.countersign.platform.http.ProblemException;
@@ -135,19 +136,17 @@ public record ProposalSigner(
         KeyWrapper wrapper = new KeyWrapper(epoch.document().version(), self.id(), own.approval());
         SectionKeyResolver sections = new SectionKeyResolver(session, epoch, wrapper, card);
         ResolvedKeys resolved = sections.resolve(submission.section(), parties, readers);
-        Optional<RestrictedChangeKey> restricted = level.map(of -> RestrictedChangeKey.generate(
-                of,
-                dependencies.audience(epoch, epoch.withReaders(parties, readers), of, now, requires),
-                card,
-                resolved.keys(),
-                wrapper));
-        HeaderExtensions extensions = new HeaderExtensions(
-                submission.handover(),
-                readers,
-                group,
-                Optional.empty(),
-                restricted.map(RestrictedChangeKey::audience),
-                RestrictionCheck.statedIn(submission.resources(), resolved.keys(), epoch));
+        Optional<RestrictedChangeKey> restricted = level.map(
+                        of -> dependencies.audience(epoch, epoch.withReaders(parties, readers), of, now, requires))
+                .or(() -> new PayerAudienceSelector(epoch, dependencies, labels.mode()).select(parties, readers))
+                .map(members -> RestrictedChangeKey.generate(
+                        level.orElse(Confidentiality.NORMAL),
+                        members,
+                        card,
+                        submission.section(),
+                        resolved.keys(),
+                        wrapper));
+        HeaderExtensions extensions = extensions(submission, readers, group, restricted, resolved.keys(), epoch);
         Header header = header(dependencies, draft, parties, resolved, requires, extensions);
         requireAllowed(session, epoch, header, submission, resolved.keys());
         List<Wrap> wraps = new ArrayList<>(resolved.wraps());
@@ -157,6 +156,22 @@ public record ProposalSigner(
         ProposalSubmitted signed = encryptAndSign(own, header, draft.content(), contentKey, wraps);
         restricted.ifPresent(key -> key.store(session, signed.proposal().id()));
         return store(session, signed, draft.content(), resolved.keys());
+    }
+
+    private static HeaderExtensions extensions(
+            Submission submission,
+            List<OrganizationId> readers,
+            List<Digest> group,
+            Optional<RestrictedChangeKey> restricted,
+            SectionKeySet keys,
+            Epoch epoch) {
+        return new HeaderExtensions(
+                submission.handover(),
+                readers,
+                group,
+                Optional.empty(),
+                restricted.map(RestrictedChangeKey::audience),
+                RestrictionCheck.statedIn(submission.resources(), keys, epoch));
     }
 
     /** Returns the header of a change, without the digest of its ciphertext. */
@@ -195,7 +210,8 @@ public record ProposalSigner(
     private void requireAllowed(
             SqlSession session, Epoch epoch, Header header, Submission submission, SectionKeySet keys) {
         new SubmissionRestrictionGuard(epoch, session, clock.instant()).require(header, submission);
-        if (header.audience().isPresent()) {
+        new LimitedWriterCheck(epoch, self.id()).require(session, header, submission.resources(), keys);
+        if (header.audience().isPresent() && !header.isPayerRestricted()) {
             labels.review(
                     header,
                     submission,

@@ -25,7 +25,12 @@ record RestrictedChangeKey(Bytes secret, RestrictedAudience audience, List<Wrap>
 
     /** Generates a key for the given audience. */
     static RestrictedChangeKey generate(
-            Confidentiality level, List<Organization> members, CardId card, SectionKeySet keys, KeyWrapper wrapper) {
+            Confidentiality level,
+            List<Organization> members,
+            CardId card,
+            Section section,
+            SectionKeySet keys,
+            KeyWrapper wrapper) {
         Bytes secret = Bytes.random(SectionKeyContentCipher.KEY_BYTES);
         return new RestrictedChangeKey(
                 secret,
@@ -35,7 +40,7 @@ record RestrictedChangeKey(Bytes secret, RestrictedAudience audience, List<Wrap>
                         KeyId.of(secret.array()),
                         keys.indexKeyId()),
                 members.stream()
-                        .map(member -> wrapper.wrap(card, Section.MEDICAL, secret, Wrap.Purpose.RESTRICTED, member))
+                        .map(member -> wrapper.wrap(card, section, secret, Wrap.Purpose.RESTRICTED, member))
                         .toList());
     }
 

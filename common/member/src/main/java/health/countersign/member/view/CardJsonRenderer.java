@@ -11,10 +11,12 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
+import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ConsentEffect;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.ConsentAccessEvaluator;
+import health.countersign.member.claim.CardClaims;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.link.IdentityWarningFinder;
 import health.countersign.platform.operations.WallClock;
@@ -39,6 +41,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +100,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                 .current(card).stream()
                         .filter(entry -> allows(access, card, entry))
                         .toList();
-        Map<String, String> replaced = replaced(entries);
+        Map<String, ObjectNode> claims = claimFields(access, card, entries);
         for (EntryVersion entry : entries) {
             ObjectNode node = ((ArrayNode) sections.path(entry.section().wire()).path("entries")).addObject();
             node.put("type", entry.type());
@@ -112,8 +115,8 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                         changes.find(entry.change()).orElseThrow().evidence().header();
                 node.set("remarks", remarks.of(entry.change(), header, receipt.approvals(), entry.position()));
             }
-            if (entry.type().equals(CLAIM) && replaced.containsKey(entry.id())) {
-                node.put("replacedBy", CLAIM + "/" + replaced.get(entry.id()));
+            if (entry.type().equals(CLAIM) && claims.containsKey(entry.id())) {
+                node.setAll(claims.get(entry.id()));
             }
             if (entry.type().equals(PermittingConsent.TYPE)) {
                 addEffect(
@@ -172,10 +175,22 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                         .anyMatch(type -> table.sectionOf(type) == section && access.allows(type, card));
     }
 
-    private static Map<String, String> replaced(List<EntryVersion> entries) {
-        return ClaimReplacementFinder.findAll(entries.stream()
-                .filter(entry -> entry.type().equals(CLAIM))
-                .map(entry -> entry.body().array()));
+    /** Returns the fields that describe the life cycle of each claim, by the claim's id. */
+    private Map<String, ObjectNode> claimFields(ResourceAccessPolicy access, CardId card, List<EntryVersion> entries) {
+        List<EntryVersion> claims =
+                entries.stream().filter(entry -> entry.type().equals(CLAIM)).toList();
+        Map<String, ObjectNode> fields = new HashMap<>();
+        if (!claims.isEmpty()
+                && self.reads(Section.INSURANCE)
+                && ClaimIndex.TYPES.stream().allMatch(type -> access.allows(type, card))) {
+            CardClaims.of(access, card)
+                    .states()
+                    .forEach((id, state) -> fields.put(id, JSON.objectNode().put("claimState", state.wire())));
+        }
+        ClaimReplacementFinder.findAll(claims.stream().map(entry -> entry.body().array()))
+                .forEach((id, later) ->
+                        fields.computeIfAbsent(id, first -> JSON.objectNode()).put("replacedBy", CLAIM + "/" + later));
+        return fields;
     }
 
     /** Returns all changes of a card in ledger order, together with its pending and failed proposals. */

@@ -1,6 +1,7 @@
 package health.countersign.rules.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.claim.ClaimState;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Identifier;
@@ -24,6 +25,11 @@ public final class ClaimReplacementFinder {
     private static final String PRIOR = "prior";
 
     private ClaimReplacementFinder() {}
+
+    /** Returns the state of a claim after the change, as far as its provider determines it. */
+    static ClaimState state(CardEntry claim, ProposedChange change, ReviewerCardView card) {
+        return ClaimState.of(claim.resource(), of(claim, change, card).isPresent());
+    }
 
     /** Returns the claim that replaces the given one. */
     static Optional<CardEntry> of(CardEntry claim, ProposedChange change, ReviewerCardView card) {

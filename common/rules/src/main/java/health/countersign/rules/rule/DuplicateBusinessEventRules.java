@@ -84,10 +84,9 @@ public final class DuplicateBusinessEventRules {
                 code,
                 message,
                 (entry, change, card) -> entry.type().equals(TYPE_BY_FACT.get(kind))
-                                && !entry.isWithdrawn()
                                 && !DuplicateClaimDetector.isRefund(entry)
-                                && ClaimReplacementFinder.of(entry, change, card)
-                                        .isEmpty()
+                                && !ClaimReplacementFinder.state(entry, change, card)
+                                        .isClosed()
                                 && isDuplicate(entry, change, card)
                         ? Stream.of("")
                         : Stream.empty());
@@ -102,7 +101,8 @@ public final class DuplicateBusinessEventRules {
         Predicate<CardEntry> sameFact = sameFact(entry, change, card);
         List<CardEntry> others = change.activeSiblings(entry, card)
                 .filter(sameFact)
-                .filter(other -> ClaimReplacementFinder.of(other, change, card).isEmpty())
+                .filter(other ->
+                        !ClaimReplacementFinder.state(other, change, card).isClosed())
                 .toList();
         long reversals =
                 others.stream().filter(DuplicateClaimDetector::isRefund).count();

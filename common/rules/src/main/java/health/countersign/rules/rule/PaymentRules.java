@@ -3,6 +3,7 @@ package health.countersign.rules.rule;
 import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.claim.ClaimState;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Money;
 import health.countersign.fhir.value.TimeRange;
@@ -86,7 +87,7 @@ public final class PaymentRules {
                 "The payment is for a claim that has been canceled or marked as entered in error.",
                 (entry, change, card) -> paidClaims(entry)
                         .filter(request -> ReferencedClaimResolver.find(request.node(), change, card)
-                                .filter(CardEntry::isWithdrawn)
+                                .filter(claim -> ClaimReplacementFinder.state(claim, change, card) == ClaimState.VOIDED)
                                 .isPresent())
                         .map(FieldPath.LocatedNode::pointer));
     }

@@ -112,7 +112,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 new BundlePlanner(session, request, type -> true, node.self().directory(session)).plan());
         Set<CardId> notOpened = new HashSet<>();
         int committed = 0;
-        for (int index : ChangePartitioner.of(plan.writes(), true).stream()
+        for (int index : ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, false)).stream()
                 .flatMap(List::stream)
                 .toList()) {
             RequestedResourceWrite write = plan.writes().get(index);

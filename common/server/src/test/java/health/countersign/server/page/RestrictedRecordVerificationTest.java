@@ -49,11 +49,7 @@ class RestrictedRecordVerificationTest {
     @Test
     void browserVerifiesRestrictionsLikeVerifier() throws Exception {
         EndorsedChange exclusion = CHANGES.exclusion();
-        EndorsedChange lifting = CHANGES.change(Map.of(
-                "section",
-                "consent",
-                "touches",
-                List.of(List.of(CONSENT_KEY, exclusion.id().hex()))));
+
         TestLaneBuilder misstated = addUnchecked(
                 start(WITH_FEATURE),
                 CHANGES.approvedOnlyBy(HOSPITAL_B, ReviewScope.CONTENT),
@@ -67,7 +63,9 @@ class RestrictedRecordVerificationTest {
                 "excluded",
                 withVerdicts(start(WITH_FEATURE).add(exclusion)),
                 "lifted",
-                withVerdicts(start(WITH_FEATURE).add(exclusion).add(lifting)),
+                withVerdicts(start(WITH_FEATURE).add(exclusion).add(lifting(exclusion))),
+                "hospitalClaim",
+                withVerdicts(CHANGES.addHospitalClaim(start(WITH_FEATURE))),
                 "misstated",
                 withVerdicts(misstated),
                 "directory",
@@ -85,6 +83,14 @@ class RestrictedRecordVerificationTest {
 
         assertThat(NodeJsModuleRunner.withVerifier(directory, SCRIPT).run(SCRIPT, List.of()))
                 .isEmpty();
+    }
+
+    private static EndorsedChange lifting(EndorsedChange exclusion) {
+        return CHANGES.change(Map.of(
+                "section",
+                "consent",
+                "touches",
+                List.of(List.of(CONSENT_KEY, exclusion.id().hex()))));
     }
 
     private static TestLaneBuilder directoryWithForeignChange() {

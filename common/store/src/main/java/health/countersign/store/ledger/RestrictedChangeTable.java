@@ -17,12 +17,14 @@ public record RestrictedChangeTable(SqlSession session) {
         Header header = change.header();
         if (header.audience().isPresent()) {
             session.updateEach(
-                    "INSERT INTO restricted_entries (card, touch, change_id) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                    "INSERT INTO restricted_entries (card, touch, change_id, section) VALUES (?, ?, ?, ?)"
+                            + " ON CONFLICT DO NOTHING",
                     header.contentTouches().stream()
                             .map(touch -> new Object[] {
                                 header.card().value(),
                                 touch.key().hex(),
-                                change.id().hex()
+                                change.id().hex(),
+                                header.section().wire()
                             })
                             .toList());
         }
@@ -36,11 +38,11 @@ public record RestrictedChangeTable(SqlSession session) {
                 card.value()));
     }
 
-    /** Returns whether the current version of any entry of a card is withheld from this organization. */
+    /** Returns whether the current version of any medical entry of a card is withheld from this organization. */
     public boolean hasWithheldEntries(CardId card) {
         return session.exists(
                 "SELECT 1 FROM restricted_entries r JOIN current_touches t ON t.card = r.card AND t.touch = r.touch"
-                        + " AND t.change_id = r.change_id WHERE r.card = ?"
+                        + " AND t.change_id = r.change_id WHERE r.card = ? AND r.section = 'medical'"
                         + " AND NOT EXISTS (SELECT 1 FROM restricted_keys k WHERE k.change_id = r.change_id) LIMIT 1",
                 card.value());
     }

@@ -99,6 +99,8 @@ final class FhirAccessMatrixRows {
         rows.put("POST " + match, () -> own.expect(HttpMethod.POST, match, 400));
         String checkErased = "/fhir/Patient/" + dollar + "check-erased";
         rows.put("POST " + checkErased, () -> own.expect(HttpMethod.POST, checkErased, 400));
+        String eligibility = "/fhir/CoverageEligibilityRequest/" + dollar + "submit";
+        rows.put("POST " + eligibility, () -> own.expect(HttpMethod.POST, eligibility, 400));
         String validate = "/" + dollar + "validate";
         rows.put("POST /fhir/:type" + validate, () -> own.expect(HttpMethod.POST, "/fhir/Patient" + validate, 400));
         rows.put("POST /fhir/:type/:id" + validate, () -> own.expect(HttpMethod.POST, UNKNOWN_PATIENT + validate, 400));

@@ -89,14 +89,18 @@ public final class MemberAccessMatrix {
         addEmergencyReview();
         addConsortium();
         addCitations();
-        addDuplicates();
+        addWorkLists();
         rows.putAll(FhirAccessMatrixRows.rows(
                 (method, path, status) -> callers.forEach(caller -> add(caller, method, path, status)),
                 this::expectOwn,
                 section -> canaries.reads(service, section, Parties.ALL)));
     }
 
-    private void addDuplicates() {
+    private void addWorkLists() {
+        int claims = canaries.reads(service, Section.BILLING, Parties.ALL) ? 200 : 403;
+        int visits = canaries.reads(service, Section.MEDICAL, Parties.ALL) ? claims : 403;
+        rows.put("GET /v1/receivables", () -> expectOwn(HttpMethod.GET, "/v1/receivables", claims));
+        rows.put("GET /v1/unbilled-visits", () -> expectOwn(HttpMethod.GET, "/v1/unbilled-visits", visits));
         String pairs = "/v1/possible-duplicates";
         rows.put("GET " + pairs, () -> expectOwn(HttpMethod.GET, pairs, 200));
         rows.put("POST " + pairs + "/decisions", () -> expectOwn(HttpMethod.POST, pairs + "/decisions", 400));

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -181,7 +182,12 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
                 extractor -> join("; ", all.stream().map(extractor).distinct().toList());
         String open = chart.canRead("insurance") && all.isEmpty() ? "not answered yet" : "";
         String state = first(
-                claim.caveat(), collect.apply(response -> FhirValueFormatter.code(text(response, "outcome"))), open);
+                claim.caveat(),
+                text(claim.node(), "claimState")
+                        .replace("submitted", "not answered yet")
+                        .replace('-', ' '),
+                collect.apply(response -> FhirValueFormatter.code(text(response, "outcome"))),
+                open);
         return join(
                 " · ",
                 day(text(claim.resource(), "created")),

@@ -147,6 +147,19 @@ class AmendedPackTest {
     }
 
     @Test
+    void bothVerifiersAcceptARestrictedClaimFromAHospital() throws Exception {
+        AmendedConsortiumFixture fixture = advancedTo(WITH_FEATURE);
+        fixture.first.enter(fixture.restrictions
+                .addHospitalClaim(fixture.lane)
+                .epoch()
+                .epoch()
+                .amendment()
+                .orElseThrow());
+
+        assertThat(verifyWithBoth(fixture.pack(), ExitCode.OK)).anyMatch(line -> line.contains("restricted (N)"));
+    }
+
+    @Test
     void bothVerifiersRejectMalformedRestrictions() throws Exception {
         AmendedConsortiumFixture fixture = advancedTo(WITH_FEATURE);
         TestLaneBuilder lane = fixture.restrictions.startSections(fixture.lane);

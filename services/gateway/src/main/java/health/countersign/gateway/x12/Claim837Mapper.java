@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.fhir.claim.X12Extension;
 import health.countersign.gateway.x12.ElementParser.DateRange;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 final class Claim837Mapper {
     static final String NPI = "http://hl7.org/fhir/sid/us-npi";
     static final String HL7 = "http://terminology.hl7.org/CodeSystem/";
-    static final String OWN = "https://countersign.health/x12/";
+    static final String OWN = X12Extension.BASE;
 
     /**
      * The prefix of the FHIR identifier system for claim numbers. The full system URI is this prefix followed by the id
@@ -42,9 +43,6 @@ final class Claim837Mapper {
     static final String REPLACEMENT = "7";
 
     static final String VOID = "8";
-
-    /** The extension of {@code Claim.insurance} that names a payer to which the claim is not addressed. */
-    static final String OTHER_PAYER = OWN + "payer";
 
     private static final String CPT = "http://www.ama-assn.org/go/cpt";
     private static final String HCPCS = "https://www.cms.gov/Medicare/Coding/HCPCSReleaseCodeSets";
@@ -212,7 +210,7 @@ final class Claim837Mapper {
                 .forEach(ref -> focal.withArray("preAuthRef").add(ref.get(2)));
         for (Loop other : source.otherPayers()) {
             ObjectNode insurance = insurance(other, false);
-            insurance.putArray("extension").addObject().put("url", OTHER_PAYER).set("valueReference", payer(other));
+            X12Extension.PAYER.addTo(insurance).set("valueReference", payer(other));
             PriorAdjudicationMapper.of(source, other, claim).ifPresent(response -> {
                 String id = "payer-" + claim.path("insurance").size();
                 claim.withArray("contained").add(response.put("id", id).<ObjectNode>set("insurer", payer(other)));
@@ -315,7 +313,7 @@ final class Claim837Mapper {
         quantity.set("value", DecimalNode.valueOf(ElementParser.number(service, first + 3)));
         String control = line.first("REF", "6R").get(2);
         if (!control.isEmpty()) {
-            item.withArray("extension").addObject().put("url", OWN + "line").put("valueString", control);
+            X12Extension.LINE.addTo(item).put("valueString", control);
         }
         return item.set("net", money(source, charge(line)));
     }

@@ -3,6 +3,8 @@ package health.countersign.gateway.x12;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.OrganizationId;
+import health.countersign.fhir.claim.CoverageEligibility;
+import health.countersign.fhir.claim.X12Extension;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,8 @@ record ClaimCoverageChecker(X12Settings settings, Parsed837Claim source) {
                         .contains(coverage.path("status").asText()))
                 .toList();
         requireKnownPayer(coverages);
+        member().ifPresent(id ->
+                X12Extension.MEMBER.addTo(claim.withObjectProperty("insurer")).put("valueString", id));
         List<ObjectNode> matches = coverages.stream()
                 .filter(coverage -> hasMemberId(coverage) && (namesPayer(coverage) || !hasPayerId(coverage)))
                 .toList();
@@ -33,7 +37,11 @@ record ClaimCoverageChecker(X12Settings settings, Parsed837Claim source) {
                     .formatted(source.memberId()));
         }
         Optional<ObjectNode> inForce = matches.stream()
-                .filter(coverage -> isInForce(coverage, claim.path("billablePeriod")))
+                .filter(coverage -> CoverageEligibility.of(
+                                coverage,
+                                claim.at("/billablePeriod/start").asText(),
+                                claim.at("/billablePeriod/end").asText())
+                        == CoverageEligibility.IN_FORCE)
                 .findFirst();
         ObjectNode coverage = inForce.orElse(matches.get(0));
         // Reviewers cannot resolve a reference to a Coverage on a linked card.
@@ -85,21 +93,5 @@ record ClaimCoverageChecker(X12Settings settings, Parsed837Claim source) {
     private boolean hasMemberId(JsonNode coverage) {
         return source.memberId().equals(coverage.path("subscriberId").textValue())
                 || coverage.path("identifier").findValuesAsText("value").contains(source.memberId());
-    }
-
-    /** Returns whether a Coverage includes the billed days. A canceled Coverage was in force until its end date. */
-    private static boolean isInForce(JsonNode coverage, JsonNode billed) {
-        String end = coverage.at("/period/end").asText();
-        return (coverage.path("status").asText().equals("active") || !end.isEmpty())
-                && isInOrder(
-                        coverage.at("/period/start").asText(),
-                        billed.path("start").asText())
-                && isInOrder(billed.path("end").asText(), end);
-    }
-
-    /** Compares two FHIR dates at the precision that both have. A missing date sets no limit. */
-    private static boolean isInOrder(String earlier, String later) {
-        int length = Math.min(earlier.length(), later.length());
-        return earlier.substring(0, length).compareTo(later.substring(0, length)) <= 0;
     }
 }

@@ -1,18 +1,18 @@
 package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.claim.ClaimDecision;
 import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.fhir.claim.Payer;
 import health.countersign.fhir.claim.Settlement;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * An insurer's payment decision on a claim.
@@ -35,71 +35,27 @@ record InsurerPaymentDecision(
      * ClaimResponse resources has a decision.
      */
     static List<InsurerPaymentDecision> of(JsonNode patient, JsonNode claim, PatientClaimHistory patientClaims) {
-        Map<String, List<JsonNode>> byPayer = patientClaims
-                .responsesTo(claim)
-                .collect(Collectors.groupingBy(
-                        response -> Payer.of(claim, response).key(), LinkedHashMap::new, Collectors.toList()));
-        return byPayer.values().stream()
-                .flatMap(responses -> PatientClaimHistory.RESPONSE_TYPES.stream()
-                        .map(type -> ofOnePayer(
-                                patient,
-                                claim,
-                                responses.stream()
-                                        .filter(response -> response.path("resourceType")
-                                                .asText()
-                                                .equals(type))
-                                        .toList()))
-                        .filter(decisions -> !decisions.isEmpty())
-                        .limit(1))
-                .flatMap(List::stream)
-                .toList();
-    }
-
-    private static List<InsurerPaymentDecision> ofOnePayer(JsonNode patient, JsonNode claim, List<JsonNode> responses) {
         List<InsurerPaymentDecision> decisions = new ArrayList<>();
-        List<InsurerPaymentDecision> unreversed = new ArrayList<>();
-        Map<String, Integer> occurrences = new HashMap<>();
-        for (JsonNode response : responses) {
-            ClaimResponseReader reader = new ClaimResponseReader(response);
-            reader.settle(claim).filter(stated -> reader.isFinal()).ifPresent(stated -> {
-                Payer payer = Payer.of(claim, response);
-                // The journal stores the keys of the payments that it has reported, so this format must not change.
-                String amount = ElementParser.format(stated.paid().subtract(reader.withheld()));
-                String key = claim.path("id").asText() + " " + amount + " "
-                        + (occurrences.merge(amount, 1, Integer::sum) - 1)
-                        + (payer.isAddressee() ? "" : " " + payer.key());
-                InsurerPaymentDecision decision = new InsurerPaymentDecision(
-                        patient,
-                        claim,
-                        response,
-                        payer,
-                        stated,
-                        reader.paysPatient(),
-                        ContentIdGenerator.uuid(key).toString());
-                if (reader.isReversal()) {
-                    decisions.add(decision.mirror(unreversed));
-                } else {
-                    decisions.add(decision);
-                    unreversed.add(decision);
-                }
-            });
+        Map<List<String>, Integer> occurrences = new HashMap<>();
+        for (ClaimDecision decision :
+                ClaimDecision.of(claim, patientClaims.responsesTo(claim).toList())) {
+            Payer payer = decision.payer();
+            // The journal stores the keys of the payments that it has reported, so this format must not change.
+            String amount = ElementParser.format(
+                    decision.settlement().paid().subtract(new ClaimResponseReader(decision.response()).withheld()));
+            String key = claim.path("id").asText() + " " + amount + " "
+                    + (occurrences.merge(List.of(payer.key(), amount), 1, Integer::sum) - 1)
+                    + (payer.isAddressee() ? "" : " " + payer.key());
+            decisions.add(new InsurerPaymentDecision(
+                    patient,
+                    claim,
+                    decision.response(),
+                    payer,
+                    decision.settlement(),
+                    decision.paysPatient(),
+                    ContentIdGenerator.uuid(key).toString()));
         }
         return decisions;
-    }
-
-    /**
-     * Returns this reversal as the mirror image of the oldest decision with the same amount, and removes that decision
-     * from the list. Without such a decision, the reversal keeps its own amounts.
-     */
-    private InsurerPaymentDecision mirror(List<InsurerPaymentDecision> unreversed) {
-        Optional<InsurerPaymentDecision> original = unreversed.stream()
-                .filter(earlier ->
-                        earlier.settlement.paid().add(settlement.paid()).signum() == 0)
-                .findFirst();
-        original.ifPresent(unreversed::remove);
-        return original.map(earlier -> new InsurerPaymentDecision(
-                        patient, claim, response, payer, earlier.settlement.negate(), earlier.paysPatient, key))
-                .orElse(this);
     }
 
     boolean isReversal() {

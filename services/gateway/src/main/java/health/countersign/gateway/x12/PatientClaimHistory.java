@@ -2,6 +2,8 @@ package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.claim.ClaimIndex;
+import health.countersign.fhir.claim.ClaimState;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
@@ -11,12 +13,24 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One patient's Claims that were created from X12 837 files, together with the insurers' responses to them. */
-record PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) {
-    static final List<String> RESPONSE_TYPES = List.of("ClaimResponse", "ExplanationOfBenefit");
+record PatientClaimHistory(List<ObjectNode> claims, ClaimIndex index) {
+    PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) {
+        this(
+                claims,
+                new ClaimIndex(
+                        Stream.concat(
+                                        claims.stream(),
+                                        responses.stream().sorted(Comparator.comparing(PatientClaimHistory::received)))
+                                .toList(),
+                        claims.stream()
+                                .filter(PatientClaimHistory::isReplaced)
+                                .map(claim -> claim.path("id").asText())
+                                .collect(Collectors.toSet())));
+    }
 
     /**
      * Loads the claims and claim responses of a patient.
@@ -26,7 +40,7 @@ record PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) 
     static Future<PatientClaimHistory> of(String patient, FhirServer fhir) {
         Map<String, String> query = Map.of("patient", patient);
         return fhir.search("Claim", query)
-                .compose(claims -> SequentialFutures.map(RESPONSE_TYPES, type -> fhir.search(type, query))
+                .compose(claims -> SequentialFutures.map(ClaimIndex.RESPONSE_TYPES, type -> fhir.search(type, query))
                         .map(responses -> new PatientClaimHistory(
                                 claims.stream()
                                         .filter(claim -> identifier(claim, Claim837Mapper.FILE_NUMBER)
@@ -55,46 +69,20 @@ record PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) 
         return OffsetDateTime.parse(resource.at("/meta/lastUpdated").asText()).toInstant();
     }
 
-    static boolean isWithdrawn(JsonNode resource) {
-        return Set.of("cancelled", "entered-in-error")
-                .contains(resource.path("status").asText());
+    /** Returns the state of a claim, as far as its provider determines it. */
+    static ClaimState state(JsonNode claim) {
+        return ClaimState.of(claim, isReplaced(claim));
     }
 
-    static boolean isReplaced(JsonNode claim) {
+    private static boolean isReplaced(JsonNode claim) {
         return claim.at("/meta/tag")
                 .valueStream()
                 .anyMatch(tag -> tag.path("code").asText().equals("replaced"));
     }
 
     /** Returns the claim responses that refer to the claim, by reference or by claim number, oldest first. */
-    Stream<ObjectNode> responsesTo(JsonNode claim) {
-        return responses.stream()
-                .filter(response -> claimOf(response).filter(claim::equals).isPresent())
-                .sorted(Comparator.comparing((ObjectNode response) ->
-                                response.path("created").asText())
-                        .thenComparing(PatientClaimHistory::received));
-    }
-
-    /**
-     * Returns the claim that an insurer's response refers to. If several claims have the same claim number, only the
-     * active ones are considered. Returns empty unless this leaves exactly one claim.
-     */
-    private Optional<ObjectNode> claimOf(JsonNode response) {
-        JsonNode target = response.has("request") ? response.path("request") : response.path("claim");
-        String system = target.at("/identifier/system").asText();
-        List<ObjectNode> candidates = claims.stream()
-                .filter(claim -> target.has("reference")
-                        ? target.path("reference")
-                                .asText()
-                                .matches(".*Claim/" + claim.path("id").asText() + "(/.*)?")
-                        : identifier(claim, Claim837Mapper.CLAIM_NUMBER)
-                                .filter(number -> number.path("value").equals(target.at("/identifier/value")))
-                                .filter(number -> system.isEmpty()
-                                        || system.equals(number.path("system").asText()))
-                                .isPresent())
-                .toList();
-        List<ObjectNode> active = candidates.size() > 1 ? active(candidates) : candidates;
-        return active.size() == 1 ? Optional.of(active.get(0)) : Optional.empty();
+    Stream<JsonNode> responsesTo(JsonNode claim) {
+        return index.responsesTo(claim).stream();
     }
 
     /**
@@ -139,8 +127,6 @@ record PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) 
     }
 
     private static List<ObjectNode> active(List<ObjectNode> claims) {
-        return claims.stream()
-                .filter(claim -> !isWithdrawn(claim) && !isReplaced(claim))
-                .toList();
+        return claims.stream().filter(claim -> !state(claim).isClosed()).toList();
     }
 }

@@ -2,6 +2,7 @@ package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.fhir.claim.Payer;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import health.countersign.gateway.x12.syntax.Envelope;
 import health.countersign.gateway.x12.syntax.Segment;

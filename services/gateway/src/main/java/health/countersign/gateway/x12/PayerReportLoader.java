@@ -2,6 +2,7 @@ package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
@@ -84,7 +85,7 @@ record PayerReportLoader(FhirServer fhir) {
     }
 
     private Future<List<ObjectNode>> searchResponses(String parameter, List<String> values) {
-        return SequentialFutures.map(PatientClaimHistory.RESPONSE_TYPES, type -> search(type, parameter, values))
+        return SequentialFutures.map(ClaimIndex.RESPONSE_TYPES, type -> search(type, parameter, values))
                 .map(PayerReportLoader::flatten);
     }
 

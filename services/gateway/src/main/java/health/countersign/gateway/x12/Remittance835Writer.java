@@ -5,6 +5,7 @@ import static health.countersign.gateway.x12.ElementParser.format;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.claim.Adjustment;
 import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.fhir.claim.Payer;
 import health.countersign.fhir.claim.Settlement;
 import health.countersign.gateway.x12.syntax.Delimiters;
 import health.countersign.gateway.x12.syntax.Envelope.Content;
@@ -130,7 +131,8 @@ final class Remittance835Writer {
 
     private void addPayer(Payer payer) {
         X12Settings.PayerSettings known = settings.payer(payer.id());
-        PayerAddress address = known.address().or(payer::address).orElse(PayerAddress.UNKNOWN);
+        PayerAddress address =
+                known.address().or(() -> PayerAddress.of(payer.reference())).orElse(PayerAddress.UNKNOWN);
         String name = shorten(payer.name(), MAX_NAME);
         String line = shorten(address.street(), MAX_ADDRESS_LINE);
         body.add(Segment.of("N1", "PR", name));

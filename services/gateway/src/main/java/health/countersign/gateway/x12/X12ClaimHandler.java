@@ -1,6 +1,7 @@
 package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.claim.ClaimState;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MemberServiceConnection;
@@ -74,13 +75,13 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
     /** Returns the result for a claim that was submitted before, possibly in another file. */
     private static DeliveryResult duplicateResult(ObjectNode existing) {
         String name = "Claim/" + existing.path("id").asText();
-        if (PatientClaimHistory.isWithdrawn(existing)) {
+        if (PatientClaimHistory.state(existing) == ClaimState.VOIDED) {
             return DeliveryResult.refused(
                     ("claim-voided: This claim was already submitted as %s and has since been voided. To"
                                     + " bill it again, give it a new claim number (CLM01).")
                             .formatted(name));
         }
-        return PatientClaimHistory.isReplaced(existing)
+        return PatientClaimHistory.state(existing) == ClaimState.REPLACED
                 ? DeliveryResult.refused(
                         "claim-replaced: This claim was already submitted as %s and has since been replaced."
                                 .formatted(name))

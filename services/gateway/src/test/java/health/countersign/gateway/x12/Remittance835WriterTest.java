@@ -3,6 +3,7 @@ package health.countersign.gateway.x12;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.claim.ClaimAccount;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import health.countersign.platform.settings.Settings;
@@ -251,6 +252,32 @@ class Remittance835WriterTest {
                 .extracting(PayerNotice::reason)
                 .containsExactly("payer-rejected: PRAIRIE MUTUAL rejected the claim. Unknown member");
         assertThat(notices(rejection, decision("benefit=150", "benefit=35.5"))).isEmpty();
+    }
+
+    @Test
+    void accountFollowsTheDecisionsThatTheRemittanceReports() throws IOException {
+        ObjectNode denial = decision("benefit=0 CO=150/50", "benefit=0 CO=35.5/50");
+        ObjectNode reversal = decision("benefit=0 CO=-150/50", "benefit=0 CO=-35.5/50");
+        ObjectNode payment = decision("benefit=100 CO=50/45", "benefit=35.5");
+
+        assertThat(account()).isEqualTo("submitted 185.50 false");
+        assertThat(account(decision("benefit=0").put("outcome", "error"))).isEqualTo("rejected 185.50 false");
+        assertThat(account(denial)).isEqualTo("denied 185.50 true");
+        assertThat(account(denial, reversal)).isEqualTo("reversed 185.50 false");
+        assertThat(account(denial, reversal, payment)).isEqualTo("paid 0.00 false");
+        assertThat(account(decision("benefit=130 copay=20", "benefit=35.5"))).isEqualTo("paid-in-part 20.00 false");
+        assertThat(account(decision("benefit=150", "benefit=0 CO=35.5/50"))).isEqualTo("paid-in-part 35.50 true");
+        claim.put("status", "cancelled");
+        assertThat(account(payment)).isEqualTo("voided -135.50 false");
+    }
+
+    /** Returns the claim's state, its balance, and whether it is underpaid. */
+    private String account(ObjectNode... responses) {
+        ClaimAccount account = new PatientClaimHistory(List.of(claim), List.of(responses))
+                .index()
+                .account(claim)
+                .orElseThrow();
+        return account.state().wire() + " " + account.balance() + " " + account.isUnderpaid();
     }
 
     /** Builds a response from the adjudications of each line, which are written as {@code category=amount/reason}. */

@@ -1,0 +1,202 @@
+package health.countersign.member.claim;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.fhir.claim.ClaimAccount;
+import health.countersign.fhir.claim.ClaimIndex;
+import health.countersign.fhir.claim.Payer;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FoundReference;
+import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.card.PayerAudience;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.PartialCardTable;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Builds the rows of the reports on receivables and unbilled visits, one card at a time. */
+public record BillingReport(LocalMember self, ResourceAccessPolicy access, LocalDate today) {
+    public static final List<String> RECEIVABLE_COLUMNS = List.of(
+            "card",
+            "patient",
+            "claim",
+            "number",
+            "author",
+            "payer",
+            "date",
+            "age",
+            "state",
+            "lists",
+            "currency",
+            "charge",
+            "paid",
+            "writtenOff",
+            "patientShare",
+            "balance",
+            "adjustments",
+            "incomplete");
+    public static final List<String> VISIT_COLUMNS =
+            List.of("card", "patient", "encounter", "number", "author", "class", "date", "age", "incomplete");
+
+    /** Returns the claims of a card that are on a list. An insurer gets no claims of other insurers. */
+    public List<ObjectNode> receivables(CardId card, ReceivableList list, int dueDays) {
+        CardClaims claims = CardClaims.of(access, card);
+        List<ObjectNode> rows = new ArrayList<>();
+        for (JsonNode claim : claims.index().claims()) {
+            CurrentResourceVersion entry = claims.entries().get(claim.path("id").asText());
+            LocalDate date = date(claim.path("created"), entry);
+            boolean isPastDue = ChronoUnit.DAYS.between(date, today) > dueDays;
+            claims.index()
+                    .account(claim)
+                    .filter(account -> list.includes(account, isPastDue) && !isForOtherInsurer(card, claim))
+                    .ifPresent(account -> {
+                        ObjectNode row = row(entry, claim, date, claims.isComplete())
+                                .put("claim", "Claim/" + entry.name())
+                                .put("payer", payer(card, claim));
+                        Stream.of(ReceivableList.values())
+                                .filter(each -> each != ReceivableList.ALL && each.includes(account, isPastDue))
+                                .map(ReceivableList::wire)
+                                .forEach(row.putArray("lists")::add);
+                        rows.add(addAmounts(row, account));
+                    });
+        }
+        return rows;
+    }
+
+    private boolean isForOtherInsurer(CardId card, JsonNode claim) {
+        return new PayerAudience(self.epoch()).readsOnlyOwnClaims(self.id())
+                && member(card, claim).filter(payer -> !payer.equals(self.id())).isPresent();
+    }
+
+    private Optional<OrganizationId> member(CardId card, JsonNode claim) {
+        return new ClaimPayerResolver(self.epoch(), access.session(), card).of(claim);
+    }
+
+    private String payer(CardId card, JsonNode claim) {
+        Payer payer = new Payer(claim.path("insurer"), Payer.focalInsurance(claim));
+        return payer.name().isEmpty()
+                ? member(card, claim)
+                        .map(OrganizationId::value)
+                        .orElse(payer.insurance().at("/coverage/display").asText())
+                : payer.name();
+    }
+
+    private static ObjectNode addAmounts(ObjectNode row, ClaimAccount account) {
+        row.put("state", account.state().wire()).put("currency", account.currency());
+        row.set("charge", DecimalNode.valueOf(account.charge()));
+        row.set("paid", DecimalNode.valueOf(account.paid()));
+        row.set("writtenOff", DecimalNode.valueOf(account.writtenOff()));
+        row.set("patientShare", DecimalNode.valueOf(account.patientShare()));
+        row.set("balance", DecimalNode.valueOf(account.balance()));
+        ArrayNode adjustments = row.putArray("adjustments");
+        account.adjustments()
+                .forEach(adjustment -> adjustments
+                        .addObject()
+                        .put("group", adjustment.group())
+                        .put("reason", adjustment.reason())
+                        .set("amount", DecimalNode.valueOf(adjustment.amount())));
+        return row;
+    }
+
+    /** Returns the finished visits of a card that no open claim on any of the patient's cards bills. */
+    public List<ObjectNode> unbilledVisits(CardId card) {
+        ResourceRepository resources = new ResourceRepository(access.session());
+        Set<String> billed = new HashSet<>();
+        boolean isComplete = true;
+        for (CardId linked : new LinkedCardFinder(resources).of(card)) {
+            CardClaims claims = CardClaims.of(access, linked);
+            isComplete &= claims.isComplete();
+            billedVisits(claims.index())
+                    .filter(visit -> linked.equals(card) || visit.mayReferToAnotherCard())
+                    .forEach(visit -> billed.add(visit.id()));
+        }
+        List<ObjectNode> rows = new ArrayList<>();
+        for (CurrentResourceVersion entry : resources.ofCard(card, "Encounter")) {
+            JsonNode visit = resources.tree(entry);
+            String parent =
+                    FhirReference.of(visit.at("/partOf/reference").asText()).id();
+            if (visit.path("status").asText().equals("finished")
+                    && access.allows(entry)
+                    && Stream.of(entry.id(), entry.globalId(), parent).noneMatch(billed::contains)) {
+                JsonNode end = visit.at(visit.path("period").has("end") ? "/period/end" : "/period/start");
+                rows.add(row(entry, visit, date(end, entry), isComplete)
+                        .put("encounter", "Encounter/" + entry.name())
+                        .put("class", visit.at("/class/code").asText()));
+            }
+        }
+        return rows;
+    }
+
+    /** A pharmacy's claim names the visit of its prescription, but does not bill that visit. */
+    private static Stream<FhirReference> billedVisits(ClaimIndex index) {
+        return index.claims().stream()
+                .filter(claim -> !claim.has("prescription")
+                        && index.account(claim)
+                                .filter(account -> !account.state().isClosed())
+                                .isPresent())
+                .flatMap(claim -> FoundReference.at(claim, "item.encounter"))
+                .map(FoundReference::reference)
+                .filter(FhirReference::isLocal);
+    }
+
+    private ObjectNode row(CurrentResourceVersion entry, JsonNode resource, LocalDate date, boolean isComplete) {
+        SqlSession session = access.session();
+        CardId card = entry.card();
+        boolean lacksChanges = !new MissingContentTable(session).of(card).isEmpty()
+                || new PartialCardTable(session)
+                        .of(card).stream().anyMatch(cause -> cause != PartialCardTable.Cause.READER_ONLY);
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("card", card.value())
+                .put("patient", patientName(card))
+                .put("number", resource.at("/identifier/0/value").asText())
+                .put(
+                        "author",
+                        new ResourceRepository(session).content(entry).author().value())
+                .put("date", date.toString())
+                .put("age", ChronoUnit.DAYS.between(date, today))
+                .put("incomplete", !isComplete || lacksChanges);
+    }
+
+    private String patientName(CardId card) {
+        ResourceRepository resources = new ResourceRepository(access.session());
+        return resources.ofCard(card, "Patient").stream()
+                .filter(access::allows)
+                .flatMap(patient -> resources.tree(patient).path("name").valueStream())
+                .min(Comparator.comparing(name -> name.path("use").asText().matches("old|maiden|nickname")))
+                .map(name -> name.path("text")
+                        .asText((name.at("/given/0").asText() + " "
+                                        + name.path("family").asText())
+                                .strip()))
+                .orElse("");
+    }
+
+    /** Returns the day as it was recorded. Without a full date, returns the day on which the entry arrived. */
+    private static LocalDate date(JsonNode stated, CurrentResourceVersion entry) {
+        try {
+            return LocalDate.parse(stated.asText().split("T", -1)[0]);
+        } catch (DateTimeException incomplete) {
+            return LocalDate.ofInstant(Instant.ofEpochMilli(entry.changed()), ZoneOffset.UTC);
+        }
+    }
+}

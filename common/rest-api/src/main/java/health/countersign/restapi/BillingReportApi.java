@@ -1,0 +1,169 @@
+package health.countersign.restapi;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.member.api.ApiScopes;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.api.StreamedResponse;
+import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.claim.BillingReport;
+import health.countersign.member.claim.ReceivableList;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.ledger.CardTable;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The endpoints that list receivables and unbilled visits across patients, as pages of JSON or as one CSV file. */
+record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clock, AccessAuditor auditor) {
+    private static final int MAX_CARDS_PER_PAGE = 500;
+    private static final int DEFAULT_DUE_DAYS = 30;
+
+    private record Page(List<ObjectNode> rows, List<CardId> cards, Optional<CardId> next) {}
+
+    void mount(Router router) {
+        router.get("/v1/receivables").handler(this::receivables);
+        router.get("/v1/unbilled-visits").handler(this::unbilledVisits);
+    }
+
+    private void receivables(RoutingContext context) {
+        authorize(context, Section.INSURANCE);
+        ReceivableList list = RequestParameterParser.parameter(
+                        context,
+                        "list",
+                        "open, unanswered, denied, underpaid, overdue, overpaid or all",
+                        ReceivableList::of)
+                .orElse(ReceivableList.OPEN);
+        int dueDays = RequestParameterParser.matching(context, "due", "a number of days below 10000", "\\d{1,4}")
+                .map(Integer::valueOf)
+                .orElse(DEFAULT_DUE_DAYS);
+        respond(
+                context,
+                "receivables",
+                BillingReport.RECEIVABLE_COLUMNS,
+                (report, card) -> report.receivables(card, list, dueDays));
+    }
+
+    private void unbilledVisits(RoutingContext context) {
+        authorize(context, Section.MEDICAL);
+        respond(context, "visits", BillingReport.VISIT_COLUMNS, BillingReport::unbilledVisits);
+    }
+
+    private void authorize(RoutingContext context, Section section) {
+        BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
+        if (!self.reads(Section.BILLING) || !self.reads(section)) {
+            throw Problems.forbidden("This report requires read access to the sections billing and " + section + ".");
+        }
+    }
+
+    private void respond(
+            RoutingContext context,
+            String name,
+            List<String> columns,
+            BiFunction<BillingReport, CardId, List<ObjectNode>> rows) {
+        Caller caller = BearerAuthHandler.caller(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        Optional<OrganizationId> author =
+                RequestParameterParser.parameter(context, "author", "a member id", OrganizationId::new);
+        int limit = RequestParameterParser.limit(context);
+        LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+        Function<Optional<CardId>, Future<Page>> pages = after -> store.read(session -> {
+                    BillingReport report = new BillingReport(self, new CardReadPolicy(caller).entries(session), today);
+                    return page(
+                            new CardTable(session).page(after, MAX_CARDS_PER_PAGE),
+                            limit,
+                            card -> byAuthor(rows.apply(report, card), author));
+                })
+                .compose(page -> auditor.record(caller, page.cards(), "billing report " + name, purpose)
+                        .map(page));
+        Optional<CardId> after = RequestParameterParser.after(context);
+        if (RequestParameterParser.matching(context, "format", "json or csv", "json|csv")
+                .equals(Optional.of("csv"))) {
+            SpreadsheetCsv csv = new SpreadsheetCsv(columns);
+            StreamedResponse response = new StreamedResponse(context, csvHead(name)).add(Buffer.buffer(csv.header()));
+            response.end(Future.future(done -> stream(response, csv, pages, after, done)))
+                    .onFailure(context::fail);
+        } else {
+            pages.apply(after).compose(page -> json(name, page).send(context)).onFailure(context::fail);
+        }
+    }
+
+    private static List<ObjectNode> byAuthor(List<ObjectNode> rows, Optional<OrganizationId> author) {
+        return rows.stream()
+                .filter(row -> author.stream()
+                        .allMatch(id -> id.value().equals(row.path("author").asText())))
+                .toList();
+    }
+
+    /** Collects rows until there are at least {@code limit}. The rows of a card are never split between pages. */
+    private static Page page(List<CardId> cards, int limit, Function<CardId, List<ObjectNode>> rowsOfCard) {
+        List<ObjectNode> rows = new ArrayList<>();
+        List<CardId> disclosed = new ArrayList<>();
+        int read = 0;
+        for (; read < cards.size() && rows.size() < limit; read++) {
+            if (rows.addAll(rowsOfCard.apply(cards.get(read)))) {
+                disclosed.add(cards.get(read));
+            }
+        }
+        boolean hasMore = read < cards.size() || read == MAX_CARDS_PER_PAGE;
+        return new Page(rows, disclosed, hasMore ? Optional.of(cards.get(read - 1)) : Optional.empty());
+    }
+
+    private static ApiResponse json(String name, Page page) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        body.putArray(name).addAll(page.rows());
+        page.next().ifPresent(next -> body.put("next", next.value()));
+        return ReadApi.json(body);
+    }
+
+    private static ApiResponse csvHead(String name) {
+        return new ApiResponse(
+                200,
+                Map.of(
+                        "content-type",
+                        "text/csv; charset=utf-8",
+                        "content-disposition",
+                        "attachment; filename=" + name + ".csv"),
+                Buffer.buffer());
+    }
+
+    /** Sends all pages. The steps are not composed, because a long chain of futures overflows the stack. */
+    private static void stream(
+            StreamedResponse response,
+            SpreadsheetCsv csv,
+            Function<Optional<CardId>, Future<Page>> pages,
+            Optional<CardId> after,
+            Promise<Void> done) {
+        pages.apply(after)
+                .compose(page -> response.write(page.rows().stream()
+                                .map(csv::line)
+                                .collect(Collectors.joining())
+                                .getBytes(StandardCharsets.UTF_8))
+                        .map(page.next()))
+                .onSuccess(
+                        next -> next.ifPresentOrElse(card -> stream(response, csv, pages, next, done), done::complete))
+                .onFailure(done::fail);
+    }
+}

@@ -1,0 +1,64 @@
+ClaimState:
+  description: The state of a claim in its life cycle.
+  type: string
+  enum: [submitted, rejected, answered, denied, paid-in-part, paid, reversed, voided, replaced]
+
+Receivables:
+  description: A page of claims with their amounts.
+  type: object
+  required: [receivables]
+  properties:
+    next: {$ref: "#/components/schemas/CardId"}
+    receivables:
+      type: array
+      items:
+        type: object
+        required: [card, claim, state, balance, author, date, age, incomplete]
+        properties:
+          card: {$ref: "#/components/schemas/CardId"}
+          patient: {type: string, description: The patient's name.}
+          number: {type: string, description: The first identifier of the entry.}
+          author: {$ref: "#/components/schemas/OrganizationId"}
+          date: {type: string, format: date}
+          age: {type: integer, description: The number of days since `date`.}
+          incomplete: {type: boolean, description: Whether missing or hidden entries could make this row wrong.}
+          claim: {type: string, example: Claim/17}
+          payer: {type: string}
+          state: {$ref: "#/components/schemas/ClaimState"}
+          lists: {type: array, items: {type: string}, description: The lists that include the claim.}
+          currency: {type: string}
+          charge: {type: number}
+          paid: {type: number}
+          writtenOff: {type: number}
+          patientShare: {type: number}
+          balance: {type: number, description: The open amount. It is negative if the provider owes a refund.}
+          adjustments:
+            type: array
+            items:
+              type: object
+              properties:
+                group: {type: string, enum: [CO, PR, OA, PI]}
+                reason: {type: string, description: The claim adjustment reason code.}
+                amount: {type: number}
+
+UnbilledVisits:
+  description: A page of finished visits without a claim.
+  type: object
+  required: [visits]
+  properties:
+    next: {$ref: "#/components/schemas/CardId"}
+    visits:
+      type: array
+      items:
+        type: object
+        required: [card, encounter, author, date, age, incomplete]
+        properties:
+          card: {$ref: "#/components/schemas/CardId"}
+          patient: {type: string, description: The patient's name.}
+          number: {type: string, description: The first identifier of the entry.}
+          author: {$ref: "#/components/schemas/OrganizationId"}
+          date: {type: string, format: date}
+          age: {type: integer, description: The number of days since `date`.}
+          incomplete: {type: boolean, description: Whether missing or hidden entries could make this row wrong.}
+          encounter: {type: string, example: Encounter/17}
+          class: {type: string, example: AMB}
