@@ -59,7 +59,6 @@ class RollingUpgradeIT {
             validator.terminate(MultiHostConsortium.TIMEOUT);
             consortium.upgrade("clinic", old);
             consortium.succeed(signing);
-            consortium.agree(second, "lab");
             consortium.awaitNextVersion();
 
             assertClinicIsExcluded(denied);
