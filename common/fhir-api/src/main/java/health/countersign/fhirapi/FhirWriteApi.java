@@ -190,7 +190,7 @@ record FhirWriteApi(
         return findExisting(bundle)
                 .compose(existing -> store.read(session -> {
                     BundlePlanner planner =
-                            new BundlePlanner(session, bundle, writer::canWrite, writer.directory(session));
+                            new BundlePlanner(session, bundle, writer.writableTypes(bundle), writer.directory(session));
                     BundlePlan plan = decisions(existing).map(planner::plan).orElseGet(planner::plan);
                     return new WriteResult(
                             bundle,

@@ -5,6 +5,8 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.Section;
+import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.ChangePartitioner;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
@@ -19,6 +21,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.http.Problem;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.IdempotencyKeyTable;
@@ -33,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Submits the writes of FHIR clients idempotently, and waits for each change's outcome. Confined to one event loop. */
 public final class FhirWriter {
@@ -74,9 +78,16 @@ public final class FhirWriter {
      */
     record Deadlines(long until, long referenceDeadline) {}
 
-    /** Returns whether this organization may write resources of the given supported type. */
-    public boolean canWrite(String type) {
-        return new LimitedWriterCheck(self.epoch(), self.id()).mayWrite(type);
+    /**
+     * Returns the supported types that this organization may write in a request. A Bundle with medical entries is a
+     * copy of a record that each organization imports its own part of, so it must not make a hospital bill.
+     */
+    public Predicate<String> writableTypes(BundleRequest request) {
+        ResourceSectionTable table = ResourceSectionTable.r4();
+        boolean isRecord = request.entries().stream()
+                .anyMatch(entry -> table.supports(entry.type()) && table.sectionOf(entry.type()) == Section.MEDICAL);
+        LimitedWriterCheck limits = new LimitedWriterCheck(self.epoch(), self.id());
+        return type -> isRecord ? self.writes(table.sectionOf(type)) : limits.mayWrite(type);
     }
 
     /** Returns this organization's provider directory, or empty if it cannot write one. */
