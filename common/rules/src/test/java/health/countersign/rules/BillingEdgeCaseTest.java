@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ReviewFinding;
+import health.countersign.fhir.claim.X12Extension;
 import health.countersign.rules.resource.DisclosedEntryFields;
 import health.countersign.rules.rule.SharedRuleCatalog;
 import health.countersign.rules.rule.UniquenessKeyBuilder;
@@ -327,6 +328,24 @@ class BillingEdgeCaseTest {
     }
 
     @Test
+    void paymentFromAnX12RemittanceMayCrossAReplacement() {
+        ObjectNode corrected = BillingRuleExamples.correctedClaim().put("created", "2030-01-02");
+        ObjectNode remitted = claimResponse(1);
+        X12Extension.SEGMENT.addTo(remitted).put("valueString", "TRN*1*CHECK-1*1391000001");
+
+        assertThat(refusals(ReviewScenario.of(claimResponse(1)).onCard(corrected)))
+                .containsExactly("claim-replaced");
+        assertThat(refusals(ReviewScenario.of(remitted).onCard(corrected))).isEmpty();
+        assertThat(remarks(ReviewScenario.of(remitted).onCard(corrected))).contains("claim-voided");
+    }
+
+    @Test
+    void itemsOfAClaimResponseAreComparedBySequence() {
+        assertThat(remarks(ReviewScenario.of(claimResponse(1)))).doesNotContain("answer-items-differ");
+        assertThat(remarks(ReviewScenario.of(claimResponse(99)))).contains("answer-items-differ");
+    }
+
+    @Test
     void responsesAndPaymentsTouchFactOfTheirClaim() {
         String claim = "Claim/" + SyntheaPatientFixture.claim().path("id").asText();
 
@@ -375,6 +394,24 @@ class BillingEdgeCaseTest {
                 ((ObjectNode) contained).putObject("period").put("start", start).put("end", end);
             }
         });
+    }
+
+    /** Returns a ClaimResponse that pays for one item of the sample claim. */
+    private static ObjectNode claimResponse(int itemSequence) {
+        ObjectNode explanation = SyntheaPatientFixture.explanation();
+        ObjectNode response = explanation.deepCopy().retain("id", "status", "type", "use", "patient", "insurer");
+        response.put("resourceType", "ClaimResponse")
+                .put("created", "2030-01-03")
+                .set("request", explanation.get("claim"));
+        response.withObject("/payment/amount").put("value", 1).put("currency", "USD");
+        response.putArray("item").addObject().put("itemSequence", itemSequence);
+        return response;
+    }
+
+    private static List<String> remarks(ReviewScenario scenario) {
+        return scenario.review(RULES).remarks().stream()
+                .map(ReviewFinding::code)
+                .toList();
     }
 
     private static List<String> refusals(ReviewScenario scenario) {

@@ -101,7 +101,7 @@ public record ClaimAccount(
         return settlement.paid().add(expected).compareTo(settlement.charge()) < 0;
     }
 
-    private static JsonNode withTotal(JsonNode claim) {
+    public static JsonNode withTotal(JsonNode claim) {
         if (claim.has("total")) {
             return claim;
         }

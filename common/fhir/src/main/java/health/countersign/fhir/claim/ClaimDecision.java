@@ -48,7 +48,7 @@ public record ClaimDecision(JsonNode response, Payer payer, Settlement settlemen
     }
 
     /** Returns the decisions that have not been reversed in full. */
-    static List<ClaimDecision> unreversed(List<ClaimDecision> decisions) {
+    public static List<ClaimDecision> unreversed(List<ClaimDecision> decisions) {
         List<ClaimDecision> unreversed = new ArrayList<>();
         decisions.forEach(decision -> decision.applyTo(unreversed));
         return unreversed;

@@ -84,7 +84,8 @@ public final class ClaimIndex {
         return ClaimState.of(claim, replaced.contains(id(claim)));
     }
 
-    private Optional<JsonNode> claimOf(JsonNode part) {
+    /** Returns the claim to which a response, a notice or another of the {@link #parts} of a resource refers. */
+    public Optional<JsonNode> claimOf(JsonNode part) {
         return find(part)
                 .or(() -> Optional.ofNullable(part.at("/response/reference").textValue())
                         .map(reference ->

@@ -52,6 +52,11 @@ public final class ClaimResponseReader {
         return hasOutcome("error");
     }
 
+    /** Returns whether the response records a claim of a payer's X12 835, which reports money that has been sent. */
+    public boolean isFromRemittance() {
+        return X12Extension.SEGMENT.in(response).findAny().isPresent();
+    }
+
     private boolean hasOutcome(String outcome) {
         return response.path("status").asText().equals("active")
                 && response.path("outcome").asText().equals(outcome)
@@ -142,7 +147,7 @@ public final class ClaimResponseReader {
                 lines.add(line);
             }
         }
-        List<Settlement> itemized = Stream.of(List.<Adjustment>of(), header.statedAdjustments())
+        List<Settlement> itemized = claimLevelReadings()
                 .map(own -> new Settlement(charge, paid, own, lines))
                 .filter(whole -> lines.size() == claim.path("item").size()
                         && whole.difference().signum() == 0)
@@ -150,6 +155,13 @@ public final class ClaimResponseReader {
         return candidates(itemized, new Settlement(charge, paid, ofItems, List.of()))
                 .min(Comparator.comparing(Settlement::unexplained))
                 .filter(best -> paid().isPresent() || best.unexplained().signum() == 0);
+    }
+
+    /** The claim's own adjustments may only repeat those of its items, except in an 835, where they are additional. */
+    private Stream<List<Adjustment>> claimLevelReadings() {
+        return isFromRemittance()
+                ? Stream.of(header.statedAdjustments())
+                : Stream.of(List.of(), header.statedAdjustments());
     }
 
     /**

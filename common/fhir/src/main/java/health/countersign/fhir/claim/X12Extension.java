@@ -13,7 +13,9 @@ public enum X12Extension {
     /** On {@code Claim.insurance}: a payer to which the claim is not addressed. */
     PAYER,
     /** On {@code Claim.item}: the line control number (REF*6R). */
-    LINE;
+    LINE,
+    /** On a ClaimResponse and its items: a segment of the payer's 835, as text. */
+    SEGMENT;
 
     /** The start of all URLs and identifier systems for X12 data. */
     public static final String BASE = "https://countersign.health/x12/";

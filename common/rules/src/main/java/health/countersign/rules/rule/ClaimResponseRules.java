@@ -68,14 +68,22 @@ public final class ClaimResponseRules {
                 "answer-items-differ",
                 "The claim response lists different items or diagnoses than the claim.",
                 (response, claim) -> {
-                    Stream<String> items =
-                            codes(response, "item").equals(codes(claim, "item")) ? Stream.empty() : Stream.of("/item");
+                    Stream<String> items = hasSameItems(response, claim) ? Stream.empty() : Stream.of("/item");
                     Stream<String> diagnoses = ids(claim, "diagnosis.diagnosisReference")
                                     .containsAll(ids(response, "diagnosis.diagnosisReference"))
                             ? Stream.empty()
                             : Stream.of("/diagnosis");
                     return Stream.concat(items, diagnoses);
                 });
+    }
+
+    /** The items of a ClaimResponse have no codes. They are optional, and refer to the claim's items by sequence. */
+    private static boolean hasSameItems(JsonNode response, JsonNode claim) {
+        if (!response.path("resourceType").asText().equals("ClaimResponse")) {
+            return codes(response, "item").equals(codes(claim, "item"));
+        }
+        Set<JsonNode> sequences = FieldPath.of("item.sequence").all(claim).collect(Collectors.toSet());
+        return FieldPath.of("item.itemSequence").all(response).allMatch(sequences::contains);
     }
 
     /**

@@ -3,6 +3,7 @@ package health.countersign.rules.rule;
 import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.claim.ClaimResponseReader;
 import health.countersign.fhir.claim.ClaimState;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Money;
@@ -66,7 +67,8 @@ public final class PaymentRules {
 
     /**
      * Creates the rule that a claim must not be paid after it has been replaced by a corrected claim. Refunds are
-     * allowed, and so are payments that predate the corrected claim.
+     * allowed, and so are payments that predate the corrected claim. A payment from an 835 is allowed too, because its
+     * check has been sent, and the provider needs all of its claims to post it.
      */
     public static ReviewRule claimNotReplaced() {
         return perEntry(
@@ -75,21 +77,29 @@ public final class PaymentRules {
                 (entry, change, card) -> paidClaims(entry)
                         .filter(request -> ReferencedClaimResolver.find(request.node(), change, card)
                                 .flatMap(claim -> ClaimReplacementFinder.of(claim, change, card))
-                                .filter(later -> !isBefore(entry.resource(), later.resource()))
+                                .filter(later -> !isBefore(entry.resource(), later.resource()) && !isRemitted(entry))
                                 .isPresent())
                         .map(FieldPath.LocatedNode::pointer));
     }
 
-    /** Reports a payment for a canceled claim. It can be legitimate, because the money may have been sent earlier. */
+    /**
+     * Reports a payment for a canceled claim, and a payment from an 835 for a replaced claim. Both can be legitimate,
+     * because the money may have been sent earlier.
+     */
     public static ReviewRule claimNotVoided() {
         return perEntry(
                 "claim-voided",
-                "The payment is for a claim that has been canceled or marked as entered in error.",
+                "The payment is for a claim that has been canceled, replaced or marked as entered in error.",
                 (entry, change, card) -> paidClaims(entry)
                         .filter(request -> ReferencedClaimResolver.find(request.node(), change, card)
-                                .filter(claim -> ClaimReplacementFinder.state(claim, change, card) == ClaimState.VOIDED)
+                                .map(claim -> ClaimReplacementFinder.state(claim, change, card))
+                                .filter(state -> state == ClaimState.VOIDED || (state.isClosed() && isRemitted(entry)))
                                 .isPresent())
                         .map(FieldPath.LocatedNode::pointer));
+    }
+
+    private static boolean isRemitted(CardEntry entry) {
+        return entry.type().equals("ClaimResponse") && new ClaimResponseReader(entry.resource()).isFromRemittance();
     }
 
     /** Returns the references to the claims for which an entry records a positive payment. */
