@@ -18,6 +18,9 @@ import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -87,14 +90,14 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         Optional<OrganizationId> author =
                 RequestParameterParser.parameter(context, "author", "a member id", OrganizationId::new);
+        Optional<String> patient =
+                RequestParameterParser.matching(context, "patient", "the id of a Patient", "[A-Za-z0-9.-]{1,64}");
         int limit = RequestParameterParser.limit(context);
         LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
         Function<Optional<CardId>, Future<Page>> pages = after -> store.read(session -> {
                     BillingReport report = new BillingReport(self, new CardReadPolicy(caller).entries(session), today);
                     return page(
-                            new CardTable(session).page(after, MAX_CARDS_PER_PAGE),
-                            limit,
-                            card -> byAuthor(rows.apply(report, card), author));
+                            cards(session, patient, after), limit, card -> byAuthor(rows.apply(report, card), author));
                 })
                 .compose(page -> auditor.record(caller, page.cards(), "billing report " + name, purpose)
                         .map(page));
@@ -108,6 +111,19 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
         } else {
             pages.apply(after).compose(page -> json(name, page).send(context)).onFailure(context::fail);
         }
+    }
+
+    /** Returns the next cards to examine: of all cards, or of the patient's card and its linked cards. */
+    private static List<CardId> cards(SqlSession session, Optional<String> patient, Optional<CardId> after) {
+        if (patient.isEmpty()) {
+            return new CardTable(session).page(after, MAX_CARDS_PER_PAGE);
+        }
+        return new ResourceRepository(session)
+                .find("Patient", patient.get()).stream()
+                        .flatMap(found -> new LinkedCardFinder(session).of(found.card()).stream())
+                        .filter(card -> after.stream().allMatch(last -> card.compareTo(last) > 0))
+                        .sorted()
+                        .toList();
     }
 
     private static List<ObjectNode> byAuthor(List<ObjectNode> rows, Optional<OrganizationId> author) {

@@ -24,6 +24,7 @@ Receivables:
           incomplete: {type: boolean, description: Whether missing or hidden entries could make this row wrong.}
           claim: {type: string, example: Claim/17}
           payer: {type: string}
+          payerMember: {type: string, description: The member that adjudicates the claim. It is empty if unknown.}
           state: {$ref: "#/components/schemas/ClaimState"}
           lists: {type: array, items: {type: string}, description: The lists that include the claim.}
           currency: {type: string}

@@ -192,6 +192,10 @@ paths:
           in: query
           description: The number of days after which an open balance is overdue.
           schema: {type: integer, minimum: 0, maximum: 9999, default: 30}
+        - name: patient
+          in: query
+          description: Returns only the entries of the patient with this FHIR id.
+          schema: {type: string}
         - name: author
           in: query
           description: Returns only the entries that this organization wrote.
@@ -228,6 +232,10 @@ paths:
         card stay together, so a page can exceed `limit`.
       security: [{token: ["cards:read"]}]
       parameters:
+        - name: patient
+          in: query
+          description: Returns only the entries of the patient with this FHIR id.
+          schema: {type: string}
         - name: author
           in: query
           description: Returns only the entries that this organization wrote.

@@ -19,6 +19,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.PartialCardTable;
 import java.time.DateTimeException;
@@ -43,6 +44,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
             "number",
             "author",
             "payer",
+            "payerMember",
             "date",
             "age",
             "state",
@@ -72,7 +74,8 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                     .ifPresent(account -> {
                         ObjectNode row = row(entry, claim, date, claims.isComplete())
                                 .put("claim", "Claim/" + entry.name())
-                                .put("payer", payer(card, claim));
+                                .put("payer", payer(card, claim))
+                                .put("payerMember", payerMember(card, claim));
                         Stream.of(ReceivableList.values())
                                 .filter(each -> each != ReceivableList.ALL && each.includes(account, isPastDue))
                                 .map(ReceivableList::wire)
@@ -90,6 +93,18 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
 
     private Optional<OrganizationId> member(CardId card, JsonNode claim) {
         return new ClaimPayerResolver(self.epoch(), access.session(), card).of(claim);
+    }
+
+    /** Returns the member that a claim names, or else the card's only insurer, or else an empty string. */
+    private String payerMember(CardId card, JsonNode claim) {
+        return member(card, claim).map(OrganizationId::value).orElseGet(() -> {
+            List<OrganizationId> insurers = new CardTable(access.session())
+                    .parties(card).stream()
+                            .flatMap(parties -> self.epoch().members(parties).stream())
+                            .filter(new PayerAudience(self.epoch())::isInsurer)
+                            .toList();
+            return insurers.size() == 1 ? insurers.get(0).value() : "";
+        });
     }
 
     private String payer(CardId card, JsonNode claim) {
