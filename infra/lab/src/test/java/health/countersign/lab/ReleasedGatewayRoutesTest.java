@@ -3,6 +3,8 @@ package health.countersign.lab;
 import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.x12.ClaimAndRemittanceApi;
+import health.countersign.gateway.x12.eligibility.EligibilityApi;
+import health.countersign.gateway.x12.payer.PayerApi;
 import health.countersign.platform.ReleasedApiBaseline;
 import health.countersign.platform.http.ApiRouteLister;
 import io.vertx.core.Vertx;
@@ -19,6 +21,8 @@ class ReleasedGatewayRoutesTest {
         // The APIs' dependencies can be null, because mounting an API only registers its handlers.
         new MessagesApi(null, null, null, null, null).mount(router);
         new ClaimAndRemittanceApi(null, null).mount(router);
+        new PayerApi(null, null, null).mount(router);
+        new EligibilityApi(null, null).mount(router);
         new DocumentsApi(null, null).mount(router);
 
         ReleasedApiBaseline.check("routes-gateway.txt", ApiRouteLister.mounted(router));

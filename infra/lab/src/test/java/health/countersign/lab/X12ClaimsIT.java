@@ -324,19 +324,4 @@ class X12ClaimsIT extends X12GatewayTestBase {
                 .body()
                 .toString();
     }
-
-    /** Bills 100 dollars for the visit of a new patient, and returns the Claim as the insurer reads it. */
-    private static JsonObject billNewPatient(String number, String segments) throws IOException {
-        visit(
-                "hospital-a",
-                patient("hospital-a", "MRN-" + number, "1975-04-03"),
-                "2026-03-09T08:00:00-05:00",
-                PRACTICE);
-        submitUntilDecided(claim(number, "1", "100", segments)).ok();
-        return claims("insurer", number, 1).get(0);
-    }
-
-    private static Path edit(Path file, String from, String to) throws IOException {
-        return Files.writeString(file, Files.readString(file).replace(from, to));
-    }
 }

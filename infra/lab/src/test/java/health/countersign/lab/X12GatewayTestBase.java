@@ -18,6 +18,7 @@ import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.operations.HealthCheckRegistry;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
+import health.countersign.processes.Pyx12Extension;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts a consortium and a billing office's gateway, and provides the steps of a claim cycle. */
@@ -49,6 +51,19 @@ abstract class X12GatewayTestBase {
     static final String NPI = "http://hl7.org/fhir/sid/us-npi";
     static final String PRACTICE =
             "\"serviceProvider\": {\"identifier\": {\"system\": \"" + NPI + "\", \"value\": \"1234567893\"}}";
+    /** The segments of an 837P between ST and CLM, for the patient Ann Example. */
+    static final String CLAIM_HEADING = """
+            BHT*0019*00*B77*20260310*1745*CH~
+            NM1*41*2*LAKESIDE*****46*LAKESIDE~PER*IC*DESK*TE*5550100100~NM1*40*2*COUNTERSIGN*****46*COUNTERSIGN~
+            HL*1**20*1~NM1*85*2*LAKESIDE FAMILY PRACTICE*****XX*1234567893~
+            N3*12 SHORE ROAD~N4*MADISON*WI*537030001~REF*EI*390000001~
+            HL*2*1*22*0~SBR*P*18*******CI~NM1*IL*1*EXAMPLE*ANN****MI*W1~N3*4 BIRCH LANE~N4*MADISON*WI*53703~
+            DMG*D8*19750403*F~NM1*PR*2*PRAIRIE*****PI*60054~
+            """;
+
+    @RegisterExtension
+    static final Pyx12Extension PYX12 = new Pyx12Extension();
+
     private static final Map<String, RestClient> CLIENTS = new ConcurrentHashMap<>();
 
     @TempDir
@@ -64,18 +79,31 @@ abstract class X12GatewayTestBase {
         cli = CliFixture.start(directory);
         files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         vertx = Vertx.vertx();
-        SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-        GatewayVerticle verticle = new GatewayVerticle(
-                settings(), new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
-        vertx.deployVerticle(verticle).await();
-        gateway = URI.create("http://127.0.0.1:" + verticle.port());
+        gateway = startGateway(
+                BILLING,
+                Map.of(
+                        "zone", "America/Chicago",
+                        "providers", Map.of("1122334455", "hospital-b"),
+                        "folder", directory.resolve("claims").toString(),
+                        "settle", "100ms",
+                        "remittances", "1s"));
     }
 
-    private static GatewaySettings settings() {
+    /** Starts an organization's gateway, and returns its address. */
+    static URI startGateway(String organization, Map<String, Object> x12) {
+        SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+        GatewayVerticle verticle = new GatewayVerticle(
+                settings(organization, x12),
+                new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
+        vertx.deployVerticle(verticle).await();
+        return URI.create("http://127.0.0.1:" + verticle.port());
+    }
+
+    private static GatewaySettings settings(String organization, Map<String, Object> x12) {
         String issuer = "countersign-laptop";
-        Path journal = files.organization(new OrganizationId(BILLING)).resolve("gateway");
+        Path journal = files.organization(new OrganizationId(organization)).resolve("gateway");
         Map<String, Object> auth = Map.of(
-                "audience", BILLING,
+                "audience", organization,
                 "issuers",
                         Map.of(
                                 "local",
@@ -92,30 +120,46 @@ abstract class X12GatewayTestBase {
                                         issuer,
                                         "key",
                                         files.issuerKey().toString())));
-        Map<String, Object> x12 = Map.of(
-                "zone", "America/Chicago",
-                "providers", Map.of("1122334455", "hospital-b"),
-                "folder", directory.resolve("claims").toString(),
-                "settle", "100ms",
-                "remittances", "1s");
         return Settings.of(
                 GatewaySettings.class,
                 Map.of(
                         "management", Map.of("port", 0),
                         "http", Map.of("port", 0),
                         "auth", auth,
-                        "organization", BILLING,
-                        "service", address(BILLING).toString(),
+                        "organization", organization,
+                        "service", address(organization).toString(),
                         "journal", Map.of("directory", journal.toString(), "key", "k".repeat(32)),
                         "delivery", Map.of("longest-pause", "1s"),
                         "x12", x12));
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         CLIENTS.clear(); // Failsafe retries failed tests in the same JVM, and a retry must not reuse closed clients.
         vertx.close().await();
+        queueOutputForValidation();
         cli.close();
+    }
+
+    /** Queues the X12 files in the gateways' folders, and those that the command line has saved. */
+    private static void queueOutputForValidation() throws IOException {
+        try (Stream<Path> all = Files.find(
+                directory,
+                3,
+                (file, attributes) -> file.toString().matches(".*(/out/.*\\.837|\\.(999|277|835|271))"))) {
+            for (Path file : all.toList()) {
+                PYX12.add(Files.readString(file));
+            }
+        }
+    }
+
+    /** Queues the X12 files in a response for validation, and returns the response. */
+    static Response validated(Response response) {
+        String body = response.body().toString();
+        if (body.contains("IEA*")) {
+            PYX12.add(body.startsWith("{") ? body.replace("\"ISA*", "\nISA*").replace("\\n", "\n") : body);
+        }
+        return response;
     }
 
     static void assertApprovedWithoutRemark(JsonObject change) {
@@ -129,12 +173,10 @@ abstract class X12GatewayTestBase {
     /** Writes a file with one claim, for the patient with the identifier {@code MRN-<number>}. */
     static Path claim(String number, String frequency, String charge, String more) throws IOException {
         String set = """
-                ST*837*0001*005010X222A1~BHT*0019*00*B77*20260310*1745*CH~
-                HL*1**20*1~NM1*85*2*LAKESIDE FAMILY PRACTICE*****XX*1234567893~
-                HL*2*1*22*0~SBR*P*18~NM1*IL*1*EXAMPLE*ANN****MI*W1~DMG*D8*19750403*F~NM1*PR*2*PRAIRIE*****PI*60054~
+                ST*837*0001*005010X222A1~%5$s
                 CLM*%1$s*%3$s***11:B:%2$s*Y*A*Y*Y~REF*EA*MRN-%1$s~%4$sHI*ABK:J069~
                 LX*1~SV1*HC:99213*%3$s*UN*1***1~DTP*472*D8*20260309~
-                """.formatted(number, frequency, charge, more);
+                """.formatted(number, frequency, charge, more, CLAIM_HEADING);
         return Files.writeString(directory.resolve(UUID.randomUUID() + ".txt"), """
                 ISA*00**00**ZZ*LAKESIDE*ZZ*COUNTERSIGN*260310*1745*^*00501*000000077*0*P*:~
                 GS*HC*LAKESIDE*COUNTERSIGN*20260310*1745*77*X*005010X222A1~
@@ -249,11 +291,17 @@ abstract class X12GatewayTestBase {
         return objects(get(service, "/v1/trace/" + number).body().toJsonObject().getJsonArray("changes"));
     }
 
+    /** Returns the files that the billing office's gateway has written to its folder. */
     static List<String> outputFiles(String suffix) throws IOException {
+        return outputFiles("claims", suffix);
+    }
+
+    static List<String> outputFiles(String folder, String suffix) throws IOException {
         List<String> texts = new ArrayList<>();
-        try (Stream<Path> all = Files.list(directory.resolve("claims/out"))) {
-            for (Path file :
-                    all.filter(each -> each.toString().endsWith(suffix)).toList()) {
+        try (Stream<Path> all = Files.list(directory.resolve(folder).resolve("out"))) {
+            for (Path file : all.filter(each -> each.toString().endsWith(suffix))
+                    .sorted()
+                    .toList()) {
                 texts.add(Files.readString(file));
             }
         }
@@ -261,7 +309,7 @@ abstract class X12GatewayTestBase {
     }
 
     static Response get(String service, String path) {
-        return client(service).get(path).await();
+        return validated(client(service).get(path).await());
     }
 
     static RestClient client(String service) {
@@ -283,5 +331,20 @@ abstract class X12GatewayTestBase {
         return Uncheck.get(() -> ProgramAddresses.read(files.addresses()))
                 .services()
                 .get(new OrganizationId(organization));
+    }
+
+    /** Bills 100 dollars for the visit of a new patient, and returns the Claim as the insurer reads it. */
+    static JsonObject billNewPatient(String number, String segments) throws IOException {
+        visit(
+                "hospital-a",
+                patient("hospital-a", "MRN-" + number, "1975-04-03"),
+                "2026-03-09T08:00:00-05:00",
+                PRACTICE);
+        submitUntilDecided(claim(number, "1", "100", segments)).ok();
+        return claims("insurer", number, 1).get(0);
+    }
+
+    static Path edit(Path file, String from, String to) throws IOException {
+        return Files.writeString(file, Files.readString(file).replace(from, to));
     }
 }

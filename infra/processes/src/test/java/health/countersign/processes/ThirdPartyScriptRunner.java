@@ -53,11 +53,14 @@ public record ThirdPartyScriptRunner(Path interpreter, Path packages, Path scrip
 
     /** Returns a script runner with the PyPI packages that the scripts in the given folder need. */
     public static ThirdPartyScriptRunner python(String folder) {
+        return python(scripts(folder));
+    }
+
+    static ThirdPartyScriptRunner python(Path scripts) {
         Path python = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("python3", PYTHON));
         requireSuccess(
                 List.of(python.toString(), "-c", "import ensurepip, sys, venv; assert sys.version_info >= (3, 10)"),
                 PYTHON);
-        Path scripts = scripts(folder);
         List<List<String>> install = List.of(
                 List.of(python.toString(), "-m", "venv", "--clear", "venv"),
                 List.of("venv/bin/python", "-m", "pip", "install", "--no-deps", "-r", "requirements.txt"));

@@ -7,6 +7,7 @@ import health.countersign.gateway.hl7v2.EndpointSettings;
 import health.countersign.gateway.hl7v2.feed.FeedSettings;
 import health.countersign.gateway.journal.JournalSettings;
 import health.countersign.gateway.x12.X12Settings;
+import health.countersign.gateway.x12.payer.PayerResponseHandler;
 import health.countersign.platform.ProgramSettings;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.http.HttpSettings;
@@ -51,6 +52,11 @@ public record GatewaySettings(
                 || feeds.containsKey("x12")) {
             throw new IllegalArgumentException(
                     "must give each entry in 'mllp' and 'feeds' a unique name other than 'x12'");
+        }
+        if (x12.isPayer()
+                && (mllp.containsKey(PayerResponseHandler.NAME) || feeds.containsKey(PayerResponseHandler.NAME))) {
+            throw new IllegalArgumentException(
+                    "must not use the name '" + PayerResponseHandler.NAME + "' in 'mllp' or 'feeds' of a payer");
         }
         if (auth.outbound().isEmpty()) {
             throw new IllegalArgumentException(

@@ -15,10 +15,7 @@ import health.countersign.gateway.hl7v2.feed.OutboundFeed;
 import health.countersign.gateway.http.GatewayAddressFile;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.journal.Journal;
-import health.countersign.gateway.x12.ClaimAndRemittanceApi;
-import health.countersign.gateway.x12.ClaimFolderPoller;
 import health.countersign.gateway.x12.ClaimIntake;
-import health.countersign.gateway.x12.X12ClaimHandler;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.PrivacyMode;
@@ -33,7 +30,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -105,14 +101,16 @@ public final class GatewayVerticle extends VerticleBase {
         MessageReadAuditor auditor =
                 new MessageReadAuditor(service, receiver, settings.auth().privacy());
         new MessagesApi(settings.organization(), journal, receiver, service, auditor).mount(router);
-        formats.add(new X12ClaimHandler(settings.x12(), service));
+        X12Endpoints x12 = createX12Endpoints(journal, service);
+        x12.mount(router, auditor);
+        formats.addAll(x12.formats());
         startDocumentIntake(formats, receiver, router);
         Future<?> listening =
                 Future.join(startEndpoints(formats, receiver), startFeeds(formats, journal, service, receiver));
         scheduler.start();
         stopActions.push(scheduler::stop);
         return listening
-                .compose(all -> startClaimIntake(journal, service, auditor, router))
+                .compose(all -> x12.startFolder())
                 .compose(watching -> serve(router))
                 .compose(serving ->
                         new GatewayAddressFile(settings.journal().directory()).write(vertx, settings.http(), port()));
@@ -129,15 +127,13 @@ public final class GatewayVerticle extends VerticleBase {
         new DocumentsApi(settings.organization(), receiver).mount(router);
     }
 
-    private Future<Void> startClaimIntake(
-            Journal journal, MemberServiceConnection service, MessageReadAuditor auditor, Router router) {
-        ClaimIntake claimIntake = new ClaimIntake(
-                vertx, settings.organization(), settings.x12(), journal, service.fhir(), platform.clock());
-        new ClaimAndRemittanceApi(claimIntake, auditor).mount(router);
-        Optional<ClaimFolderPoller> folder =
-                settings.x12().folder().map(path -> new ClaimFolderPoller(claimIntake, path));
-        folder.ifPresent(watched -> stopActions.push(watched::stop));
-        return folder.map(ClaimFolderPoller::start).orElseGet(Future::succeededFuture);
+    private X12Endpoints createX12Endpoints(Journal journal, MemberServiceConnection service) {
+        X12Endpoints x12 = new X12Endpoints(
+                new ClaimIntake(
+                        vertx, settings.organization(), settings.x12(), journal, service.fhir(), platform.clock()),
+                service);
+        stopActions.push(x12::stopFolder);
+        return x12;
     }
 
     private Future<Void> startEndpoints(List<MessageFormatHandler> formats, MessageReceiver receiver) {

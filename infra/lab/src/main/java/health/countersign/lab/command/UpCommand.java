@@ -117,7 +117,7 @@ public final class UpCommand extends ConsoleCommand {
             names = "--gateway",
             paramLabel = "ORGANIZATION",
             description = "Organization for which to start an HL7 v2 and X12 gateway. Can be repeated. Default:"
-                    + " the first hospital and the billing office, on ports starting at "
+                    + " the first hospital, the billing office and the insurer, on ports starting at "
                     + GatewaySettingsWriter.MLLP_PORT
                     + " if they are free.")
     private List<String> withGateway = new ArrayList<>();

@@ -40,7 +40,6 @@ import java.util.stream.Stream;
  */
 public final class LocalGatewayRunner implements AutoCloseable {
     private static final YAMLMapper YAML = new YAMLMapper();
-    private static final Role BILLING = new Role("billing");
 
     private final ConsortiumDirectoryLayout files;
     private final boolean useDefaultPorts;
@@ -72,8 +71,8 @@ public final class LocalGatewayRunner implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway for each given organization. If the list is empty, starts one for the first hospital and one for
-     * the first billing office.
+     * Starts a gateway for each given organization. If the list is empty, starts one each for the first hospital, the
+     * first billing office and the first insurer.
      */
     public void start(List<String> wanted) {
         try {
@@ -91,7 +90,7 @@ public final class LocalGatewayRunner implements AutoCloseable {
                         .findFirst()
                         .orElseThrow(() -> CommandFailure.usage("cannot start a gateway for " + name
                                 + ": it is not a founding member of this consortium"));
-                running.put(member.id(), gateway(member, addresses));
+                running.put(member.id(), gateway(member, addresses, !wanted.isEmpty()));
                 started.add(vertx.deployVerticle(running.get(member.id())));
             }
             Future.join(started)
@@ -107,25 +106,38 @@ public final class LocalGatewayRunner implements AutoCloseable {
 
     private static List<String> defaultOrganizations(List<Organization> members) {
         Optional<Organization> hospital = members.stream()
-                .filter(member -> member.roles().contains(new Role("medical")))
+                .filter(member -> member.roles().contains(Role.MEDICAL))
                 .min(Comparator.comparing(member -> !member.id().value().startsWith("hospital")));
         Optional<Organization> office = members.stream()
-                .filter(member -> member.roles().contains(BILLING))
+                .filter(member -> member.roles().contains(Role.BILLING))
                 .findFirst();
-        return Stream.of(hospital, office)
+        Optional<Organization> insurer =
+                members.stream().filter(Organization::isInsurer).findFirst();
+        return Stream.of(hospital, office, insurer)
                 .flatMap(Optional::stream)
                 .map(member -> member.id().value())
                 .distinct()
                 .toList();
     }
 
-    private GatewayVerticle gateway(Organization member, ProgramAddresses addresses) throws IOException {
-        ObjectNode tree = new GatewaySettingsWriter(files, member.id())
-                .localSettings(addresses, member.roles().contains(BILLING));
+    private static Role role(Organization member) {
+        if (member.roles().contains(Role.BILLING)) {
+            return Role.BILLING;
+        }
+        return member.isProvider() ? Role.MEDICAL : Role.INSURANCE;
+    }
+
+    private GatewayVerticle gateway(Organization member, ProgramAddresses addresses, boolean isRequested)
+            throws IOException {
+        ObjectNode tree = new GatewaySettingsWriter(files, member.id()).localSettings(addresses, role(member));
         tree.withObject("/http").put("port", port(GatewaySettingsWriter.HTTP_PORT + running.size()));
         tree.withObject("/mllp/" + GatewaySettingsWriter.ENDPOINT)
                 .put("port", port(GatewaySettingsWriter.MLLP_PORT + running.size()));
-        JsonNode merged = YAML.readerForUpdating(tree).readValue(overrides);
+        ObjectNode merged = YAML.readerForUpdating(tree).readValue(overrides);
+        if (!isRequested && role(member).equals(Role.INSURANCE)) {
+            // Settings files that predate the insurer's gateway must not send their feeds a third time.
+            merged.remove("feeds");
+        }
         Map<String, Object> values = YAML.convertValue(merged, new TypeReference<>() {});
         GatewaySettings settings =
                 Settings.read(GatewaySettings.class, files.organization(member.id()), values, Map.of());

@@ -12,6 +12,8 @@ import health.countersign.fhirapi.FhirSettings;
 import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.x12.ClaimAndRemittanceApi;
+import health.countersign.gateway.x12.eligibility.EligibilityApi;
+import health.countersign.gateway.x12.payer.PayerApi;
 import health.countersign.lab.leak.RouteAccessTable.Row;
 import health.countersign.lab.leak.RouteAccessTable.Service;
 import health.countersign.ledger.Ed25519;
@@ -82,6 +84,8 @@ class RouteAccessTableTest {
         Router router = Router.router(vertx);
         new MessagesApi(null, null, null, null, null).mount(router);
         new ClaimAndRemittanceApi(null, null).mount(router);
+        new PayerApi(null, null, null).mount(router);
+        new EligibilityApi(null, null).mount(router);
         new DocumentsApi(null, null).mount(router);
 
         assertThat(routes(Service.GATEWAY)).containsExactlyInAnyOrderElementsOf(ApiRouteLister.mounted(router));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Role;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.operations.WallClock;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,6 +31,8 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
     public static final String ENDPOINT = "hl7v2";
 
     private static final int MANAGEMENT_PORT = 9575;
+    private static final Map<String, Role> ROLES =
+            Map.of("medical.yaml", Role.MEDICAL, "billing.yaml", Role.BILLING, "insurance.yaml", Role.INSURANCE);
     private static final YAMLMapper YAML = YAMLMapper.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
             .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
@@ -59,7 +63,7 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
                 URI.create("http://127.0.0.1:" + service.at("/http/port").asInt()));
         ObjectNode gateway = tree(
                 serviceUrl,
-                file.endsWith("billing.yaml"),
+                ROLES.get(file.getFileName().toString()),
                 service.at("/auth/audience").asText(),
                 issuer,
                 "gateway/tokens.key");
@@ -86,10 +90,10 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
      * Returns the settings for a gateway of a consortium that runs on this machine. The gateway uses the local token
      * issuer.
      */
-    public ObjectNode localSettings(ProgramAddresses addresses, boolean billing) throws IOException {
+    public ObjectNode localSettings(ProgramAddresses addresses, Role role) throws IOException {
         ObjectNode gateway = tree(
                 addresses.services().get(organization),
-                billing,
+                role,
                 addresses.audiences().service(organization),
                 LocalKeyTokenIssuer.ISSUER,
                 files.issuerKey().toString());
@@ -99,8 +103,7 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
         return gateway;
     }
 
-    private ObjectNode tree(URI service, boolean billing, String audience, String issuer, String key)
-            throws IOException {
+    private ObjectNode tree(URI service, Role role, String audience, String issuer, String key) throws IOException {
         RandomSecretFile.loadOrCreate(folder().resolve("gateway/journal.key"));
         ObjectNode tree = YAML.createObjectNode()
                 .put("organization", organization.value())
@@ -110,8 +113,11 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
         tree.putObject("journal").put("directory", "gateway").put("key-file", "gateway/journal.key");
         tree.withObject("/mllp/" + ENDPOINT)
                 .put("port", MLLP_PORT)
-                .put("role", billing ? "billing" : "medical")
+                .put("role", role.equals(Role.BILLING) ? "billing" : "medical")
                 .put("time-zone", ZoneId.systemDefault().getId());
+        if (role.equals(Role.INSURANCE)) {
+            tree.putObject("x12").put("role", "payer");
+        }
         ObjectNode outbound = tree.putObject("auth")
                 .put("audience", audience)
                 .putObject("outbound")

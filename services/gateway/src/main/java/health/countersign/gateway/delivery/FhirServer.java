@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,16 @@ public interface FhirServer {
      * @param parameters search parameters, not URL-encoded, such as {@code identifier} with a {@link #token} value
      */
     Future<List<ObjectNode>> search(String type, Map<String, String> parameters);
+
+    /**
+     * Passes the results of a search to a consumer, one page at a time, without a limit on their number.
+     *
+     * @param consumer processes a page, and returns whether it wants the next one
+     */
+    default Future<Void> searchPages(
+            String type, Map<String, String> parameters, Function<List<ObjectNode>, Future<Boolean>> consumer) {
+        return search(type, parameters).compose(consumer::apply).mapEmpty();
+    }
 
     /**
      * Reads the resource at a path below {@code /fhir/}, such as {@code Patient/17}. Empty if it does not exist or is

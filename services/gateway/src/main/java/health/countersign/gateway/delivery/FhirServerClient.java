@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
@@ -59,6 +60,21 @@ final class FhirServerClient implements FhirServer {
 
     @Override
     public Future<List<ObjectNode>> search(String type, Map<String, String> parameters) {
+        List<ObjectNode> found = new ArrayList<>();
+        return searchPages(type, parameters, page -> {
+                    found.addAll(page);
+                    if (found.size() > MAX_FOUND) {
+                        throw new UnavailableException("The search for " + type + " resources exceeds the limit of "
+                                + MAX_FOUND + " results.");
+                    }
+                    return Future.succeededFuture(true);
+                })
+                .map(found);
+    }
+
+    @Override
+    public Future<Void> searchPages(
+            String type, Map<String, String> parameters, Function<List<ObjectNode>, Future<Boolean>> consumer) {
         Map<String, String> all = new TreeMap<>(parameters);
         all.putIfAbsent("_count", "500");
         String form = all.entrySet().stream()
@@ -70,10 +86,11 @@ final class FhirServerClient implements FhirServer {
                         "application/x-www-form-urlencoded",
                         Buffer.buffer(form),
                         Map.of())
-                .compose(reply -> collectPages(type, reply, new ArrayList<>()));
+                .compose(reply -> consumePages(type, reply, consumer));
     }
 
-    private Future<List<ObjectNode>> collectPages(String type, Reply reply, List<ObjectNode> found) {
+    private Future<Void> consumePages(String type, Reply reply, Function<List<ObjectNode>, Future<Boolean>> consumer) {
+        List<ObjectNode> found = new ArrayList<>();
         JsonNode page = requireSuccess(reply);
         page.path("entry").forEach(entry -> {
             if (!entry.at("/search/mode").asText().equals("outcome")
@@ -81,20 +98,18 @@ final class FhirServerClient implements FhirServer {
                 found.add(resource);
             }
         });
-        if (found.size() > MAX_FOUND) {
-            throw new UnavailableException(
-                    "The search for " + type + " resources exceeds the limit of " + MAX_FOUND + " results.");
-        }
         // To fetch the next page, use only the query string of the "next" link. The full link is not usable because it
         // contains the server's public URL, which the gateway may be unable to reach.
-        return page.path("link")
+        Optional<String> next = page.path("link")
                 .valueStream()
                 .filter(link -> link.path("relation").asText().equals("next"))
                 .map(link -> link.path("url").asText())
                 .findFirst()
-                .map(url -> service.get("/fhir/" + type + url.substring(url.indexOf('?')))
-                        .compose(next -> collectPages(type, next, found)))
-                .orElseGet(() -> Future.succeededFuture(found));
+                .map(url -> "/fhir/" + type + url.substring(url.indexOf('?')));
+        return consumer.apply(found)
+                .compose(wantsMore -> wantsMore && next.isPresent()
+                        ? service.get(next.get()).compose(later -> consumePages(type, later, consumer))
+                        : Future.succeededFuture());
     }
 
     @Override

@@ -68,11 +68,16 @@ public record MessageReadAuditor(MemberServiceConnection service, MessageReceive
                 .otherwise(false);
     }
 
-    /** Records that the request's user reads an X12 835 remittance about the Patients with the given ids. */
-    public Future<Void> recordRemittance(RoutingContext context, List<String> patients) {
-        ObjectNode read = request("remittance", false);
+    /**
+     * Records that the request's user reads an X12 file that the gateway has built from cards.
+     *
+     * @param kind the kind of file, in lowercase letters, such as {@code remittance}
+     * @param patients the ids of the Patients in the file; nothing is recorded if there are none
+     */
+    public Future<Void> recordDisclosure(RoutingContext context, String kind, List<String> patients) {
+        ObjectNode read = request(kind, false);
         patients.forEach(read.withArrayProperty(PATIENTS)::add);
-        return record(context, read, Future.succeededFuture());
+        return patients.isEmpty() ? Future.succeededFuture() : record(context, read, Future.succeededFuture());
     }
 
     private static ObjectNode request(String message, boolean outbound) {

@@ -26,10 +26,10 @@ import java.util.stream.Stream;
  * Maps one claim from an X12 837 file to a FHIR Claim. The result does not yet contain the references to the Patient
  * and the Encounters.
  */
-final class Claim837Mapper {
-    static final String NPI = "http://hl7.org/fhir/sid/us-npi";
+public final class Claim837Mapper {
+    public static final String NPI = "http://hl7.org/fhir/sid/us-npi";
     static final String HL7 = "http://terminology.hl7.org/CodeSystem/";
-    static final String OWN = X12Extension.BASE;
+    public static final String OWN = X12Extension.BASE;
 
     /**
      * The prefix of the FHIR identifier system for claim numbers. The full system URI is this prefix followed by the id
@@ -37,20 +37,26 @@ final class Claim837Mapper {
      */
     static final String CLAIM_NUMBER = OWN + "claim/";
 
+    /** The code system for the status of a claim in a 277CA (STC01), such as {@code A7:33:IL}. */
+    public static final String CLAIM_STATUS = OWN + "claim-status";
+
     static final String FILE_NUMBER = ClaimResponseReader.X12_INTERCHANGE;
 
+    /** The claim frequency code (CLM05-3) of a new, complete claim. */
+    public static final String ORIGINAL = "1";
+
     /** The claim frequency code (CLM05-3) of a claim that replaces an earlier one. */
-    static final String REPLACEMENT = "7";
+    public static final String REPLACEMENT = "7";
 
-    static final String VOID = "8";
+    public static final String VOID = "8";
 
-    private static final String CPT = "http://www.ama-assn.org/go/cpt";
-    private static final String HCPCS = "https://www.cms.gov/Medicare/Coding/HCPCSReleaseCodeSets";
+    public static final String CPT = "http://www.ama-assn.org/go/cpt";
+    public static final String HCPCS = "https://www.cms.gov/Medicare/Coding/HCPCSReleaseCodeSets";
 
     private static final int MAX_LINES = 999;
     private static final int MAX_DAYS = 366;
-    private static final String PAYER_ORDER = "PSTABCDEFGH";
-    private static final Map<String, String> ROLES = Map.of(
+    public static final String PAYER_ORDER = "PSTABCDEFGH";
+    public static final Map<String, String> ROLES = Map.of(
             "82", "Rendering provider",
             "71", "Attending provider",
             "72", "Operating physician",
@@ -67,7 +73,7 @@ final class Claim837Mapper {
     }
 
     /** Maps a claim. Throws an {@link X12Exception} for the first missing or invalid value. */
-    static ObjectNode of(Parsed837Claim source) {
+    public static ObjectNode of(Parsed837Claim source) {
         Claim837Mapper mapper = new Claim837Mapper(source);
         mapper.mapHeader();
         mapper.mapTotal();
@@ -244,7 +250,7 @@ final class Claim837Mapper {
                     "The total charge (CLM02) is %s, but the service lines add up to %s."
                             .formatted(total.toPlainString(), sum.toPlainString()));
         }
-        claim.set("total", money(source, total));
+        claim.set("total", money(total));
     }
 
     /**
@@ -315,7 +321,7 @@ final class Claim837Mapper {
         if (!control.isEmpty()) {
             X12Extension.LINE.addTo(item).put("valueString", control);
         }
-        return item.set("net", money(source, charge(line)));
+        return item.set("net", money(charge(line)));
     }
 
     private void mapProfessionalLine(Segment service, ObjectNode item) {
@@ -379,11 +385,8 @@ final class Claim837Mapper {
         return Character.isDigit(code.charAt(0)) ? CPT : HCPCS;
     }
 
-    static ObjectNode money(Parsed837Claim source, BigDecimal value) {
-        String currency = source.provider().first("CUR").get(2);
-        ObjectNode money = JsonNodeFactory.instance.objectNode();
-        money.set("value", DecimalNode.valueOf(value));
-        return money.put("currency", currency.isEmpty() ? "USD" : currency);
+    private ObjectNode money(BigDecimal value) {
+        return AdjudicationMapper.of(source.provider()).money(value);
     }
 
     /**
@@ -405,7 +408,7 @@ final class Claim837Mapper {
                 .put("end", days.to().toString());
     }
 
-    static ObjectNode concept(String system, String code) {
+    public static ObjectNode concept(String system, String code) {
         ObjectNode concept = JsonNodeFactory.instance.objectNode();
         concept.putArray("coding").addObject().put("system", system).put("code", code);
         return concept;

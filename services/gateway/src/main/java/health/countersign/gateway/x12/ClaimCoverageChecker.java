@@ -1,8 +1,6 @@
 package health.countersign.gateway.x12;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.claim.CoverageEligibility;
 import health.countersign.fhir.claim.X12Extension;
 import health.countersign.gateway.x12.syntax.X12Exception;
@@ -27,11 +25,12 @@ record ClaimCoverageChecker(X12Settings settings, Parsed837Claim source) {
                         .contains(coverage.path("status").asText()))
                 .toList();
         requireKnownPayer(coverages);
-        member().ifPresent(id ->
-                X12Extension.MEMBER.addTo(claim.withObjectProperty("insurer")).put("valueString", id));
-        List<ObjectNode> matches = coverages.stream()
-                .filter(coverage -> hasMemberId(coverage) && (namesPayer(coverage) || !hasPayerId(coverage)))
-                .toList();
+        matcher()
+                .member()
+                .ifPresent(id -> X12Extension.MEMBER
+                        .addTo(claim.withObjectProperty("insurer"))
+                        .put("valueString", id));
+        List<ObjectNode> matches = coverages.stream().filter(matcher()::matches).toList();
         if (matches.isEmpty()) {
             return List.of("coverage-unknown: The patient has no Coverage with this payer and the member id '%s'."
                     .formatted(source.memberId()));
@@ -62,9 +61,11 @@ record ClaimCoverageChecker(X12Settings settings, Parsed837Claim source) {
     private void requireKnownPayer(List<ObjectNode> coverages) {
         boolean known = settings.payers().values().stream()
                         .anyMatch(payer -> payer.member().isPresent())
-                ? member().isPresent()
+                ? matcher().member().isPresent()
                 : coverages.isEmpty()
-                        || coverages.stream().anyMatch(coverage -> namesPayer(coverage) || hasMemberId(coverage));
+                        || coverages.stream()
+                                .anyMatch(coverage -> matcher().namesPayer(coverage)
+                                        || matcher().hasMemberId(coverage));
         if (!known) {
             throw new X12Exception(
                     "payer-unknown",
@@ -74,24 +75,7 @@ record ClaimCoverageChecker(X12Settings settings, Parsed837Claim source) {
         }
     }
 
-    private Optional<String> member() {
-        return settings.payer(source.payer().get(9)).member().map(OrganizationId::value);
-    }
-
-    private boolean namesPayer(JsonNode coverage) {
-        List<String> ids = coverage.path("payor").findValuesAsText("value");
-        return ids.contains(source.payer().get(9))
-                || member().filter(ids::contains).isPresent()
-                || coverage.path("payor").findValuesAsText("display").stream()
-                        .anyMatch(source.payer().get(3)::equalsIgnoreCase);
-    }
-
-    private static boolean hasPayerId(JsonNode coverage) {
-        return coverage.path("payor").findValue("identifier") != null;
-    }
-
-    private boolean hasMemberId(JsonNode coverage) {
-        return source.memberId().equals(coverage.path("subscriberId").textValue())
-                || coverage.path("identifier").findValuesAsText("value").contains(source.memberId());
+    private CoverageMatcher matcher() {
+        return new CoverageMatcher(settings, source.payer(), source.memberId());
     }
 }

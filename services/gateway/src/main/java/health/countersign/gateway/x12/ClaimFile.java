@@ -156,7 +156,7 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Parsed
     private static Optional<UndeliveredReason> validate(Parsed837Claim claim) {
         try {
             Claim837Mapper.of(claim);
-            ClaimPatientMatcher.birthDate(claim);
+            claim.patient().birthDate();
             return Optional.empty();
         } catch (X12Exception invalid) {
             return Optional.of(UndeliveredReason.of(invalid.code(), invalid.getMessage()));

@@ -5,14 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageState;
-import health.countersign.gateway.journal.SensitiveMessageDetails;
 import health.countersign.gateway.x12.ClaimFile.FunctionalGroup;
 import health.countersign.gateway.x12.Parsed837Claim.Batch;
+import health.countersign.gateway.x12.syntax.CheckedGroup;
 import health.countersign.gateway.x12.syntax.Envelope.Content;
 import health.countersign.gateway.x12.syntax.Envelope.Kind;
 import health.countersign.gateway.x12.syntax.Envelope.Route;
-import health.countersign.gateway.x12.syntax.Interchange.EnvelopeError;
-import health.countersign.gateway.x12.syntax.Segment;
+import health.countersign.gateway.x12.syntax.Interchange.TransactionSet;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -20,8 +19,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The result of submitting an X12 claim file, as reported to its sender. It is derived only from the file and the
@@ -33,17 +34,8 @@ record ClaimFileSubmissionReport(ClaimFile file, List<JournalEntry> messages, Zo
 
     /** A claim and its delivery status. */
     record ClaimStatus(Parsed837Claim claim, JournalEntry message) {
-        String reason() {
-            return message.details().map(SensitiveMessageDetails::reason).orElse("");
-        }
-
-        List<String> warnings() {
-            return message.details().map(SensitiveMessageDetails::warnings).orElse(List.of());
-        }
-
-        /** Returns the reason why the claim is not delivered, or else its warnings. */
-        String explanation() {
-            return reason().isEmpty() ? String.join(" ", warnings()) : reason();
+        DeliveryStatus delivery() {
+            return new DeliveryStatus(claim.number(), message);
         }
 
         boolean hasCode(String code) {
@@ -77,44 +69,17 @@ record ClaimFileSubmissionReport(ClaimFile file, List<JournalEntry> messages, Zo
     /** Returns the X12 999 acknowledgments, one for each functional group in the file. */
     String acknowledgment() {
         return file.parts().stream()
-                .map(functionalGroup -> Route.replyTo(
-                                functionalGroup.interchange(),
-                                functionalGroup.group().header(),
-                                received())
-                        .write(
-                                Kind.ACKNOWLEDGMENT,
-                                List.of(Kind.ACKNOWLEDGMENT.content(0, acknowledgment(functionalGroup))),
-                                seed()))
+                .map(part -> new CheckedGroup(
+                                part.interchange(),
+                                part.group(),
+                                part.batches().stream()
+                                        .map(batch -> new TransactionSet(
+                                                batch.set().header(),
+                                                batch.set().body(),
+                                                batch.errors()))
+                                        .toList())
+                        .acknowledgment(received(), seed()))
                 .collect(Collectors.joining());
-    }
-
-    private static List<Segment> acknowledgment(FunctionalGroup functionalGroup) {
-        Segment gs = functionalGroup.group().header();
-        List<Segment> body = new ArrayList<>(List.of(Segment.of("AK1", gs.get(1), gs.get(6), gs.get(8))));
-        int accepted = 0;
-        for (Batch batch : functionalGroup.group().errors().isEmpty() ? functionalGroup.batches() : List.<Batch>of()) {
-            Segment st = batch.set().header();
-            body.add(Segment.of("AK2", st.get(1), st.get(2), st.get(3)));
-            batch.errors().stream()
-                    .map(EnvelopeError::detail)
-                    .filter(Segment::exists)
-                    .forEach(body::add);
-            body.add(withCodes("IK5", List.of(batch.errors().isEmpty() ? "A" : "R"), batch.errors()));
-            accepted += batch.errors().isEmpty() ? 1 : 0;
-        }
-        int sets = functionalGroup.batches().size();
-        String partly = accepted == sets ? "A" : "P";
-        body.add(withCodes(
-                "AK9",
-                List.of(accepted == 0 ? "R" : partly, sets, sets, accepted),
-                functionalGroup.group().errors()));
-        return body;
-    }
-
-    private static Segment withCodes(String tag, List<?> first, List<EnvelopeError> errors) {
-        List<Object> elements = new ArrayList<>(first);
-        errors.stream().map(EnvelopeError::code).distinct().forEach(elements::add);
-        return Segment.of(tag, elements.toArray());
     }
 
     /**
@@ -149,16 +114,8 @@ record ClaimFileSubmissionReport(ClaimFile file, List<JournalEntry> messages, Zo
         file.problems().forEach(json.putArray("problems")::add);
         ArrayNode list = json.putArray("claims");
         for (ClaimStatus claimStatus : claims()) {
-            ObjectNode claim = list.addObject()
-                    .put("number", claimStatus.claim.number())
-                    .put("message", claimStatus.message.id())
-                    .put("state", claimStatus.message.state().wire());
-            if (!claimStatus.reason().isEmpty()) {
-                claim.put("reason", claimStatus.reason());
-            }
-            claimStatus
-                    .warnings()
-                    .forEach(warning -> claim.withArray("warnings").add(warning));
+            ObjectNode claim = claimStatus.delivery().json();
+            list.add(claim);
             if (claimStatus.isClaim()) {
                 claim.put("claim", "Claim/" + claimStatus.claim.id());
             }
@@ -169,6 +126,15 @@ record ClaimFileSubmissionReport(ClaimFile file, List<JournalEntry> messages, Zo
             responses.put("277", status);
         }
         return json;
+    }
+
+    /** Returns the responses for the watched folder. */
+    FileResponses files() {
+        return FileResponses.of(
+                Map.of("999", acknowledgment(), "277", status()),
+                Stream.concat(
+                        file.problems().stream(),
+                        claims().stream().map(claim -> claim.delivery().line())));
     }
 
     private String seed() {

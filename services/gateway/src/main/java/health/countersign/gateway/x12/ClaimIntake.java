@@ -6,6 +6,8 @@ import health.countersign.gateway.journal.DeliveryMode;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.gateway.journal.ParsedIncomingMessage;
+import health.countersign.gateway.x12.syntax.X12Exception;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,16 +28,35 @@ public record ClaimIntake(
 
     /**
      * Stores the claims of an X12 file and returns their status. Before returning, it waits until the gateway has tried
-     * to deliver each claim, but no longer than {@code wait}.
+     * to deliver each claim, but no longer than {@code wait}. Fails with an {@link X12Exception} if the file is not
+     * X12.
      *
      * @param sender the user who sent the file; empty for a file from the watched folder
      */
     Future<ClaimFileSubmissionReport> submit(Buffer sent, Duration wait, Optional<String> sender) {
-        Instant until = clock.instant().plus(wait);
         return vertx.executeBlocking(() -> ClaimFile.read(sent, settings), false)
-                .compose(file -> journal.store(X12ClaimHandler.NAME, file.messages(), sender, DeliveryMode.NORMAL)
-                        .compose(stored -> SequentialFutures.map(stored, message -> awaitAttempt(message, until)))
-                        .map(messages -> new ClaimFileSubmissionReport(file, messages, settings.timeZone())));
+                .compose(file -> store(X12ClaimHandler.NAME, file.messages(), wait, sender)
+                        .map(messages -> new ClaimFileSubmissionReport(file, messages, settings.timeZone())))
+                .map(report -> {
+                    if (report.file().parts().isEmpty()) {
+                        throw X12Exception.unreadable(report.file().problems().get(0));
+                    }
+                    return report;
+                });
+    }
+
+    /** Submits an 837 from the watched folder. Fails with an {@link X12Exception} if the file is not X12. */
+    public Future<FileResponses> submitFromFolder(Buffer sent) {
+        return submit(sent, WatchedFolder.DELIVERY_WAIT, Optional.empty())
+                .compose(report -> vertx.executeBlocking(report::files, false));
+    }
+
+    /** Stores messages, and returns their states once each has had a delivery attempt or {@code wait} has passed. */
+    public Future<List<JournalEntry>> store(
+            String format, List<ParsedIncomingMessage> messages, Duration wait, Optional<String> sender) {
+        Instant until = clock.instant().plus(wait);
+        return journal.store(format, messages, sender, DeliveryMode.NORMAL)
+                .compose(stored -> SequentialFutures.map(stored, message -> awaitAttempt(message, until)));
     }
 
     private Future<JournalEntry> awaitAttempt(JournalEntry message, Instant until) {

@@ -7,15 +7,12 @@ import health.countersign.fhir.identity.IdentityReason;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PlaceholderDetector;
 import health.countersign.gateway.delivery.FhirServer;
-import health.countersign.gateway.x12.syntax.Segment;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +21,6 @@ import java.util.stream.Stream;
  * match.
  */
 final class ClaimPatientMatcher {
-    private static final Map<String, String> SEXES = Map.of("F", "female", "M", "male");
 
     private ClaimPatientMatcher() {}
 
@@ -59,12 +55,6 @@ final class ClaimPatientMatcher {
                 .toList();
     }
 
-    static Optional<LocalDate> birthDate(Parsed837Claim claim) {
-        return Optional.of(claim.demographics().get(2))
-                .filter(text -> !text.isEmpty())
-                .map(text -> ElementParser.day(text, "DMG02"));
-    }
-
     /**
      * Finds the Patient resources for the person that a claim is about. One person can have several, because each
      * organization can create its own Patient. A Patient whose full name matches the claim is preferred. Among equally
@@ -74,7 +64,7 @@ final class ClaimPatientMatcher {
      *     different people
      */
     static Future<List<MatchedPatient>> find(Parsed837Claim claim, FhirServer fhir) {
-        ObjectNode claimed = claimedPatient(claim);
+        X12Patient claimed = claim.patient();
         List<Candidate> candidates = new ArrayList<>();
         List<String> identifiers = identifiers(claim).stream()
                 .filter(value -> !PlaceholderDetector.isPlaceholderIdentifier("", value))
@@ -84,12 +74,10 @@ final class ClaimPatientMatcher {
                         identifier -> candidates.stream().anyMatch(Candidate::matchesByName)
                                 ? Future.<List<ObjectNode>>succeededFuture(List.of())
                                 : fhir.search("Patient", Map.of("identifier", FhirSearchEncoder.escape(identifier)))
-                                        .onSuccess(patients -> patients.forEach(patient -> candidates.add(new Candidate(
-                                                patient,
-                                                identifier,
-                                                PatientIdentityComparator.compare(patient, claimed))))))
+                                        .onSuccess(patients -> patients.forEach(patient -> candidates.add(
+                                                new Candidate(patient, identifier, claimed.compareWith(patient))))))
                 .compose(searched -> SequentialFutures.each(
-                        List.of("subscriberid", "identifier"),
+                        CoverageMatcher.MEMBER_ID_PARAMETERS,
                         parameter -> addBeneficiaries(claim, parameter, candidates, fhir)))
                 .map(searched -> select(claim, candidates));
     }
@@ -110,21 +98,13 @@ final class ClaimPatientMatcher {
                                 found.matchesByName() || found.identifier().equals(recordNumber))) {
             return Future.succeededFuture();
         }
-        return fhir.search(
-                        "Coverage",
-                        Map.of(
-                                parameter,
-                                FhirSearchEncoder.escape(member),
-                                "status",
-                                "active,cancelled",
-                                "_include",
-                                "Coverage:beneficiary"))
+        return CoverageMatcher.search(fhir, parameter, member, "active,cancelled")
                 .map(found -> {
                     found.stream()
                             .filter(resource ->
                                     resource.path("resourceType").asText().equals("Patient"))
                             .map(patient -> new Candidate(
-                                    patient, member, PatientIdentityComparator.compare(patient, claimedPatient(claim))))
+                                    patient, member, claim.patient().compareWith(patient)))
                             .filter(Candidate::matchesByName)
                             .forEach(candidates::add);
                     return null;
@@ -173,22 +153,5 @@ final class ClaimPatientMatcher {
                                 + " the patient, or correct the claim.")
                         .formatted(String.join(" or ", identifiers(claim))));
         return new X12Exception("patient-unknown", detail);
-    }
-
-    /**
-     * Builds a FHIR Patient from the name, birth date and sex in an X12 claim. If the claim is for a dependent of the
-     * subscriber, the dependent's data is used. Otherwise the subscriber's data is used.
-     */
-    private static ObjectNode claimedPatient(Parsed837Claim claim) {
-        ObjectNode patient = FhirServer.JSON.createObjectNode();
-        Segment name = claim.patientName();
-        patient.putArray("name")
-                .addObject()
-                .put("family", name.get(3))
-                .putArray("given")
-                .add(name.get(4))
-                .add(name.get(5));
-        birthDate(claim).ifPresent(date -> patient.put("birthDate", date.toString()));
-        return patient.put("gender", SEXES.getOrDefault(claim.demographics().get(3), "unknown"));
     }
 }

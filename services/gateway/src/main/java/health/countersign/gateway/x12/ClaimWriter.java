@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Writes a Claim to the FHIR server, with its own 837 as an attachment. */
-record ClaimWriter(FhirServer fhir) {
+public record ClaimWriter(FhirServer fhir) {
     /** The size above which an entry may not fit into one change. A large attachment is stored separately. */
     private static final int MAX_BYTES = 380_000;
 
@@ -32,13 +32,7 @@ record ClaimWriter(FhirServer fhir) {
             warnings.add("claim-shortened: The claim is very large, so only its 837 has the supplemental"
                     + " segments and the decisions of other payers.");
         }
-        ObjectNode complete = claim.deepCopy();
-        new ClaimDiagnosisAndInfoMapper(complete)
-                .addInfo("837")
-                .putObject("valueAttachment")
-                .put("contentType", X12ClaimHandler.MEDIA_TYPE)
-                .put("data", Base64.getEncoder().encodeToString(original.getBytes()));
-        return put(complete)
+        return put(withOriginal(claim, original))
                 .compose(result -> {
                     if (Collections.disjoint(result.codes(), ATTACHMENTS_UNAVAILABLE)) {
                         return Future.succeededFuture(result);
@@ -50,21 +44,36 @@ record ClaimWriter(FhirServer fhir) {
                 .map(result -> result.withWarnings(warnings));
     }
 
-    Future<DeliveryResult> put(ObjectNode claim) {
+    /** Returns a copy of a Claim with its 837 attached. */
+    static ObjectNode withOriginal(ObjectNode claim, Buffer original) {
+        ObjectNode complete = claim.deepCopy();
+        new ClaimDiagnosisAndInfoMapper(complete)
+                .addInfo("837")
+                .putObject("valueAttachment")
+                .put("contentType", X12ClaimHandler.MEDIA_TYPE)
+                .put("data", Base64.getEncoder().encodeToString(original.getBytes()));
+        return complete;
+    }
+
+    /** Creates or updates a Claim or a ClaimResponse under its own id. */
+    public Future<DeliveryResult> put(ObjectNode resource) {
         ObjectNode bundle = FhirServer.JSON.createObjectNode();
         ObjectNode entry = bundle.put("resourceType", "Bundle")
                 .put("type", "batch")
                 .putArray("entry")
                 .addObject();
-        entry.set("resource", claim);
+        entry.set("resource", resource);
         entry.putObject("request")
                 .put("method", "PUT")
-                .put("url", "Claim/" + claim.path("id").asText());
+                .put(
+                        "url",
+                        resource.path("resourceType").asText() + "/"
+                                + resource.path("id").asText());
         return fhir.write(bundle);
     }
 
     /** Parses the 837 that {@link #create} has attached to a Claim. Returns empty if the Claim has no readable 837. */
-    static Optional<Parsed837Claim> original(JsonNode claim, X12Settings settings) {
+    public static Optional<Parsed837Claim> original(JsonNode claim, X12Settings settings) {
         return claim.path("supportingInfo").findValues("valueAttachment").stream()
                 .filter(attachment -> attachment.path("contentType").asText().equals(X12ClaimHandler.MEDIA_TYPE))
                 .flatMap(attachment ->

@@ -1,5 +1,6 @@
 package health.countersign.gateway.x12;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.gateway.x12.syntax.Segment;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import java.math.BigDecimal;
@@ -10,16 +11,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Parses the numbers and dates of a claim. A missing or invalid value causes an {@link X12Exception} that names the
- * element.
+ * Parses the numbers and dates of X12 segments. A missing or invalid value causes an {@link X12Exception} that names
+ * the element.
  */
-final class ElementParser {
+public final class ElementParser {
     private static final int DATE_LENGTH = "20260309".length();
 
     private ElementParser() {}
 
     /** A range of dates, inclusive at both ends. */
-    record DateRange(LocalDate from, LocalDate to) {
+    public record DateRange(LocalDate from, LocalDate to) {
         @Override
         public String toString() {
             return from.equals(to) ? from.toString() : from + " to " + to;
@@ -31,7 +32,7 @@ final class ElementParser {
      *
      * @param description the segment's name in the implementation guide, such as {@code NM1*85 (billing provider)}
      */
-    static Segment required(Segment segment, String description) {
+    public static Segment required(Segment segment, String description) {
         if (!segment.exists()) {
             throw X12Exception.invalid("The segment " + description + " is missing.");
         }
@@ -41,7 +42,7 @@ final class ElementParser {
     /**
      * Runs a parser for a value that the payer also receives as text, so that a bad value need not reject the claim.
      */
-    static <T> Optional<T> ifValid(Supplier<T> parser) {
+    public static <T> Optional<T> ifValid(Supplier<T> parser) {
         try {
             return Optional.of(parser.get());
         } catch (X12Exception invalid) {
@@ -49,7 +50,7 @@ final class ElementParser {
         }
     }
 
-    static String text(Segment segment, int element) {
+    public static String text(Segment segment, int element) {
         if (segment.get(element).isEmpty()) {
             throw X12Exception.invalid(segment.name(element) + " is missing.");
         }
@@ -68,7 +69,7 @@ final class ElementParser {
         return new BigDecimal(text);
     }
 
-    static BigDecimal amount(Segment segment, int element) {
+    public static BigDecimal amount(Segment segment, int element) {
         BigDecimal amount = number(segment, element);
         if (amount.stripTrailingZeros().scale() > 2) {
             throw X12Exception.invalid(
@@ -78,8 +79,20 @@ final class ElementParser {
     }
 
     /** Formats an amount for X12, without trailing zeros. */
-    static String format(BigDecimal amount) {
+    public static String format(BigDecimal amount) {
         return amount.stripTrailingZeros().toPlainString();
+    }
+
+    /** Formats a FHIR date or dateTime as CCYYMMDD. Returns an empty string unless the value names a day. */
+    public static String formatDay(JsonNode date) {
+        return date.asText().matches("\\d{4}-\\d{2}-\\d{2}.*")
+                ? date.asText().replace("-", "").substring(0, DATE_LENGTH)
+                : "";
+    }
+
+    /** Cuts a string to the maximum length of an element. */
+    public static String shorten(String text, int length) {
+        return text.substring(0, Math.min(text.length(), length)).stripTrailing();
     }
 
     /**
@@ -87,7 +100,7 @@ final class ElementParser {
      *
      * @param elementName the element name for error messages, such as {@code BHT04}
      */
-    static LocalDate day(String text, String elementName) {
+    public static LocalDate day(String text, String elementName) {
         try {
             return LocalDate.parse(
                     text.matches("\\d{8}(\\d{4})?") ? text.substring(0, DATE_LENGTH) : "",
@@ -99,7 +112,7 @@ final class ElementParser {
     }
 
     /** Parses the dates of a DTP segment in the format D8, DT or RD8. */
-    static DateRange days(Segment dtp) {
+    public static DateRange days(Segment dtp) {
         return days(text(dtp, 3), "DTP*" + dtp.get(1));
     }
 

@@ -4,15 +4,15 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /** Escapes and URL-encodes values for search requests to the organization's service. */
-final class FhirSearchEncoder {
+public final class FhirSearchEncoder {
     private FhirSearchEncoder() {}
 
     /** Escapes a value for use in a FHIR search. */
-    static String escape(String value) {
+    public static String escape(String value) {
         return value.replaceAll("[\\\\,|$]", "\\\\$0");
     }
 
-    static String parameter(String name, Object value) {
+    public static String parameter(String name, Object value) {
         return name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8);
     }
 }

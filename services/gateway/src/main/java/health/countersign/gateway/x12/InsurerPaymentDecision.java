@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.claim.ClaimDecision;
 import health.countersign.fhir.claim.ClaimResponseReader;
 import health.countersign.fhir.claim.Payer;
-import health.countersign.fhir.claim.Settlement;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
+import health.countersign.gateway.x12.syntax.Loop;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,19 +17,11 @@ import java.util.Optional;
 /**
  * An insurer's payment decision on a claim.
  *
- * @param response the insurer's response, which is a ClaimResponse or an ExplanationOfBenefit
- * @param settlement the amounts, regardless of who receives the payment
+ * @param decision the response and its amounts
  * @param key a string that uniquely identifies the payment and contains no personal data. If a ClaimResponse and an
  *     ExplanationOfBenefit describe the same payment, they have the same key.
  */
-record InsurerPaymentDecision(
-        JsonNode patient,
-        JsonNode claim,
-        JsonNode response,
-        Payer payer,
-        Settlement settlement,
-        boolean paysPatient,
-        String key) {
+record InsurerPaymentDecision(JsonNode patient, JsonNode claim, ClaimDecision decision, String key) {
     /**
      * Returns the decisions on a claim. A payer's ExplanationOfBenefit resources are used only if none of its
      * ClaimResponse resources has a decision.
@@ -47,35 +39,43 @@ record InsurerPaymentDecision(
                     + (occurrences.merge(List.of(payer.key(), amount), 1, Integer::sum) - 1)
                     + (payer.isAddressee() ? "" : " " + payer.key());
             decisions.add(new InsurerPaymentDecision(
-                    patient,
-                    claim,
-                    decision.response(),
-                    payer,
-                    decision.settlement(),
-                    decision.paysPatient(),
-                    ContentIdGenerator.uuid(key).toString()));
+                    patient, claim, decision, ContentIdGenerator.uuid(key).toString()));
         }
         return decisions;
     }
 
-    boolean isReversal() {
-        return new ClaimResponseReader(response).isReversal();
+    JsonNode response() {
+        return decision.response();
     }
 
-    /** Returns the amounts as the provider posts them. */
-    Settlement forProvider() {
-        return paysPatient ? settlement.paidToPatient() : settlement;
+    Payer payer() {
+        return decision.payer();
     }
 
-    /** Returns the amount that the payer keeps from the provider's payment, which is negative for interest. */
+    PayerSegments segments() {
+        return PayerSegments.of(response());
+    }
+
+    /** Returns the amount that the payer keeps from this claim's payment, which is negative for interest. */
     BigDecimal withheld() {
-        return paysPatient ? BigDecimal.ZERO : new ClaimResponseReader(response).withheld();
+        return decision.paysPatient() ? BigDecimal.ZERO : new ClaimResponseReader(response()).withheld();
+    }
+
+    /** Returns the amount that a check pays for the given decisions, after all provider-level adjustments. */
+    static BigDecimal netAmount(List<InsurerPaymentDecision> transfer) {
+        return transfer.stream()
+                .map(payment -> payment.segments().providerAdjustments().stream()
+                        .map(plb -> ElementParser.amount(plb, 4))
+                        .reduce(
+                                payment.decision.forProvider().paid().subtract(payment.withheld()),
+                                BigDecimal::subtract))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     /** Returns the number of the check or funds transfer that the provider receives. */
     Optional<String> checkNumber() {
-        return Optional.ofNullable(response.at("/payment/identifier/value").textValue())
-                .filter(number -> !paysPatient);
+        return Optional.ofNullable(response().at("/payment/identifier/value").textValue())
+                .filter(number -> !decision.paysPatient());
     }
 
     String traceNumber() {
@@ -84,15 +84,20 @@ record InsurerPaymentDecision(
 
     /** Returns a key that is equal for all payments of one check or funds transfer. */
     List<Object> transferKey() {
-        return List.of(traceNumber(), payer.key(), claim.at("/provider/identifier"), claim.at("/total/currency"));
+        Loop heading = segments().heading();
+        JsonNode currency = claim.at("/total/currency");
+        // A payer's own 835 can pay the claims of several payer ids and billing providers with one check.
+        return heading.first("TRN").exists()
+                ? List.of(traceNumber(), heading.first("TRN"), heading.first("N1", "PE"), currency)
+                : List.of(traceNumber(), payer().key(), claim.at("/provider/identifier"), currency);
     }
 
     /** Returns the payer's number for the claim. */
     String controlNumber() {
-        return response.at("/identifier/0/value").asText(claim.path("id").asText());
+        return response().at("/identifier/0/value").asText(claim.path("id").asText());
     }
 
     Instant received() {
-        return PatientClaimHistory.received(response);
+        return PatientClaimHistory.received(response());
     }
 }

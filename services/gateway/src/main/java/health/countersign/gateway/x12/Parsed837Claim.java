@@ -1,21 +1,19 @@
 package health.countersign.gateway.x12;
 
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
-import health.countersign.gateway.x12.syntax.Delimiters;
-import health.countersign.gateway.x12.syntax.Envelope;
+import health.countersign.gateway.x12.syntax.Envelope.Kind;
 import health.countersign.gateway.x12.syntax.Interchange;
 import health.countersign.gateway.x12.syntax.Interchange.EnvelopeError;
 import health.countersign.gateway.x12.syntax.Interchange.Group;
 import health.countersign.gateway.x12.syntax.Interchange.TransactionSet;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;
-import java.nio.charset.StandardCharsets;
+import health.countersign.gateway.x12.syntax.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +24,7 @@ import java.util.stream.Stream;
  * @param dependent the dependent patient's loop (2000C); empty if the subscriber is the patient
  * @param claim the claim's loop (2300), including its nested loops
  */
-record Parsed837Claim(
+public record Parsed837Claim(
         Interchange interchange,
         Group group,
         TransactionSet set,
@@ -57,7 +55,7 @@ record Parsed837Claim(
         static Batch of(Interchange interchange, Group group, TransactionSet set) {
             List<EnvelopeError> errors = new ArrayList<>(set.errors());
             List<Parsed837Claim> claims = new ArrayList<>();
-            String guide = guide(group, set);
+            String guide = new Transaction(interchange, group, set).guide();
             if (!set.header().get(1).equals("837")) {
                 errors.add(new EnvelopeError(
                         "1",
@@ -136,14 +134,13 @@ record Parsed837Claim(
                 : Optional.of("has the wrong parent: HL02 must equal HL01 of the enclosing level");
     }
 
-    private static String guide(Group group, TransactionSet set) {
-        return set.header().get(3).isEmpty()
-                ? group.header().get(8)
-                : set.header().get(3);
+    /** Returns the type of the 837 in which a payer receives this claim. */
+    public Kind kind() {
+        return isInstitutional() ? Kind.INSTITUTIONAL_CLAIM : Kind.PROFESSIONAL_CLAIM;
     }
 
     boolean isInstitutional() {
-        return guide(group, set).startsWith(INSTITUTIONAL);
+        return new Transaction(interchange, group, set).guide().startsWith(INSTITUTIONAL);
     }
 
     /** Returns the patient control number (CLM01), by which the sender identifies the claim. */
@@ -188,22 +185,22 @@ record Parsed837Claim(
         return subscriber.first("NM1", "IL").get(9);
     }
 
-    Segment patientName() {
-        return dependent.segments().isEmpty() ? subscriber.first("NM1", "IL") : dependent.first("NM1", "QC");
+    /** Returns the dependent if there is one, and otherwise the subscriber. */
+    public X12Patient patient() {
+        return dependent.segments().isEmpty()
+                ? new X12Patient(subscriber.first("NM1", "IL"), subscriber.first("DMG"))
+                : new X12Patient(dependent.first("NM1", "QC"), dependent.first("DMG"));
     }
 
-    Segment demographics() {
-        return (dependent.segments().isEmpty() ? subscriber : dependent).first("DMG");
+    Segment patientName() {
+        return patient().name();
     }
 
     /** Returns the id of the FHIR Claim. It depends only on the claim's content, not on the file or the delimiters. */
     UUID id() {
         return ContentIdGenerator.uuid(Stream.of(provider, subscriber, dependent, claim)
                 .flatMap(loop -> loop.segments().stream())
-                .filter(segment -> !segment.is("HL"))
-                .map(Segment::stripped)
-                .map(Delimiters.DEFAULT::write)
-                .collect(Collectors.joining()));
+                .filter(segment -> !segment.is("HL")));
     }
 
     /**
@@ -211,6 +208,11 @@ record Parsed837Claim(
      * interchange in which the claim arrived.
      */
     byte[] toInterchange() {
+        return new Transaction(interchange, group, set).withBody(body());
+    }
+
+    /** Returns the segments between ST and SE of a transaction set that contains only this claim. */
+    public List<Segment> body() {
         List<Segment> body = new ArrayList<>(set.body().before("HL").segments());
         boolean isDependent = !dependent.segments().isEmpty();
         add(body, Segment.of("HL", 1, "", "20", 1), provider);
@@ -219,9 +221,7 @@ record Parsed837Claim(
             add(body, Segment.of("HL", 3, 2, "23", 0), dependent);
         }
         body.addAll(claim.segments());
-        return new Envelope(interchange.delimiters(), interchange.header(), group.header())
-                .write(List.of(new Envelope.Content(set.header(), body)))
-                .getBytes(StandardCharsets.UTF_8);
+        return body;
     }
 
     private static void add(List<Segment> body, Segment hl, Loop level) {

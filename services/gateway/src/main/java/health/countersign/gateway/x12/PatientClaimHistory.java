@@ -13,12 +13,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One patient's Claims that were created from X12 837 files, together with the insurers' responses to them. */
-record PatientClaimHistory(List<ObjectNode> claims, ClaimIndex index) {
-    PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) {
+/** One patient's Claims, together with the insurers' responses to them. */
+public record PatientClaimHistory(List<ObjectNode> claims, ClaimIndex index) {
+    public PatientClaimHistory(List<ObjectNode> claims, List<ObjectNode> responses) {
         this(
                 claims,
                 new ClaimIndex(
@@ -33,19 +34,28 @@ record PatientClaimHistory(List<ObjectNode> claims, ClaimIndex index) {
     }
 
     /**
-     * Loads the claims and claim responses of a patient.
+     * Loads the claims of a patient that were sent as X12, and the responses to them.
      *
      * @param patient a reference of the form {@code Patient/id}
      */
     static Future<PatientClaimHistory> of(String patient, FhirServer fhir) {
+        return load(
+                patient,
+                fhir,
+                claim -> identifier(claim, Claim837Mapper.FILE_NUMBER).isPresent());
+    }
+
+    /** Loads like {@link #of}, but includes the claims that were sent through other interfaces. */
+    public static Future<PatientClaimHistory> ofAllClaims(String patient, FhirServer fhir) {
+        return load(patient, fhir, claim -> true);
+    }
+
+    private static Future<PatientClaimHistory> load(String patient, FhirServer fhir, Predicate<JsonNode> isIncluded) {
         Map<String, String> query = Map.of("patient", patient);
         return fhir.search("Claim", query)
                 .compose(claims -> SequentialFutures.map(ClaimIndex.RESPONSE_TYPES, type -> fhir.search(type, query))
                         .map(responses -> new PatientClaimHistory(
-                                claims.stream()
-                                        .filter(claim -> identifier(claim, Claim837Mapper.FILE_NUMBER)
-                                                .isPresent())
-                                        .toList(),
+                                claims.stream().filter(isIncluded).toList(),
                                 responses.stream().flatMap(List::stream).toList())));
     }
 
@@ -57,20 +67,21 @@ record PatientClaimHistory(List<ObjectNode> claims, ClaimIndex index) {
                 .findFirst();
     }
 
-    /** Returns the claim number (CLM01) of a Claim. */
-    static String number(JsonNode claim) {
+    /** Returns the claim number (CLM01) of a Claim. Without an X12 number, it is the first identifier, or the id. */
+    public static String number(JsonNode claim) {
         return identifier(claim, Claim837Mapper.CLAIM_NUMBER)
-                .map(number -> number.path("value").asText())
-                .orElse("");
+                .map(number -> number.path("value"))
+                .orElse(claim.at("/identifier/0/value"))
+                .asText(claim.path("id").asText());
     }
 
     /** Returns when the organization's service received the current version of a resource. */
-    static Instant received(JsonNode resource) {
+    public static Instant received(JsonNode resource) {
         return OffsetDateTime.parse(resource.at("/meta/lastUpdated").asText()).toInstant();
     }
 
     /** Returns the state of a claim, as far as its provider determines it. */
-    static ClaimState state(JsonNode claim) {
+    public static ClaimState state(JsonNode claim) {
         return ClaimState.of(claim, isReplaced(claim));
     }
 
@@ -81,7 +92,7 @@ record PatientClaimHistory(List<ObjectNode> claims, ClaimIndex index) {
     }
 
     /** Returns the claim responses that refer to the claim, by reference or by claim number, oldest first. */
-    Stream<JsonNode> responsesTo(JsonNode claim) {
+    public Stream<JsonNode> responsesTo(JsonNode claim) {
         return index.responsesTo(claim).stream();
     }
 
@@ -110,6 +121,20 @@ record PatientClaimHistory(List<ObjectNode> claims, ClaimIndex index) {
                         .toList()
                 : byPayerNumber;
         return candidates.size() > 1 ? active(candidates) : candidates;
+    }
+
+    /** Returns the claims that the payer has rejected, and that a new claim repeats by provider, number and dates. */
+    List<ObjectNode> rejectedVersionsOf(JsonNode later) {
+        return claims.stream()
+                .filter(claim -> hasSameNumberAndDates(claim, later) && isRejected(claim))
+                .toList();
+    }
+
+    /** Returns whether a claim is open, and the payer has returned it without adjudicating it. */
+    boolean isRejected(JsonNode claim) {
+        return index.account(claim)
+                .filter(account -> account.state() == ClaimState.REJECTED)
+                .isPresent();
     }
 
     private static boolean hasSameNumberAndDates(JsonNode claim, JsonNode later) {

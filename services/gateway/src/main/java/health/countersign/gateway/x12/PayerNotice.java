@@ -10,6 +10,8 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
 /** A fact about a claim response that needs the billing office's attention, and that an 835 cannot express. */
 record PayerNotice(JsonNode claim, JsonNode response, String code, String text) {
     static final String REJECTED = "payer-rejected";
+    static final String CHECK_INCOMPLETE = "check-incomplete";
 
     /** Returns the notices about the responses to a claim, given the decisions that were read from them. */
     static List<PayerNotice> of(JsonNode claim, PatientClaimHistory history, List<InsurerPaymentDecision> decisions) {
@@ -37,7 +40,7 @@ record PayerNotice(JsonNode claim, JsonNode response, String code, String text) 
             }
         });
         for (InsurerPaymentDecision decision : decisions) {
-            BigDecimal unexplained = decision.settlement().unexplained();
+            BigDecimal unexplained = decision.decision().settlement().unexplained();
             if (unexplained.signum() != 0) {
                 notices.add(new PayerNotice(
                         claim,
@@ -49,6 +52,25 @@ record PayerNotice(JsonNode claim, JsonNode response, String code, String text) 
             }
         }
         return notices;
+    }
+
+    /** Returns a notice if the decisions of a check do not add up to the amount in the payer's own 835. */
+    static Optional<PayerNotice> ofCheck(List<InsurerPaymentDecision> transfer) {
+        InsurerPaymentDecision last = Collections.max(transfer, Comparator.comparing(InsurerPaymentDecision::received));
+        BigDecimal listed = InsurerPaymentDecision.netAmount(transfer);
+        return last.segments()
+                .checkAmount()
+                .filter(amount -> amount.compareTo(listed) != 0)
+                .map(amount -> new PayerNotice(
+                        last.claim(),
+                        last.response(),
+                        CHECK_INCOMPLETE,
+                        ("The check %s is for %s, but its claims in the 835 add up to %s. Ask the payer about the"
+                                        + " other claims.")
+                                .formatted(
+                                        last.traceNumber(),
+                                        ElementParser.format(amount),
+                                        ElementParser.format(listed))));
     }
 
     private static boolean isDecidedLater(JsonNode claim, JsonNode rejection, List<InsurerPaymentDecision> decisions) {
@@ -84,6 +106,18 @@ record PayerNotice(JsonNode claim, JsonNode response, String code, String text) 
                 .toString();
     }
 
+    /** Returns the status of a rejection, as the payer's own 277CA has stated it if there was one. */
+    private List<String> statusCodes() {
+        return response.path("error").findValues("coding").stream()
+                .flatMap(JsonNode::valueStream)
+                .filter(coding -> coding.path("system").asText().equals(Claim837Mapper.CLAIM_STATUS))
+                .map(coding -> coding.path("code").asText())
+                .filter(status -> status.matches("A[34678]:\\d{1,5}(:[A-Z0-9]{2,3})?"))
+                .map(status -> List.of(status.split(":", -1)))
+                .findFirst()
+                .orElse(List.of("A3", "21"));
+    }
+
     /** Returns the 277CA for a rejection. Returns empty for other notices, and for a Claim without its 837. */
     Optional<String> status(X12Settings settings) {
         if (!code.equals(REJECTED)) {
@@ -95,7 +129,7 @@ record PayerNotice(JsonNode claim, JsonNode response, String code, String text) 
                     source.group().header(),
                     LocalDateTime.ofInstant(PatientClaimHistory.received(response), settings.timeZone()));
             List<Segment> body = Status277Writer.of(
-                    List.of(new Status277Writer.Item(source, key(), List.of("A3", "21"), reason(), true)),
+                    List.of(new Status277Writer.Item(source, key(), statusCodes(), reason(), true)),
                     route,
                     LocalDate.ofInstant(PatientClaimHistory.received(claim), settings.timeZone()));
             return route.write(Envelope.Kind.STATUS, List.of(Envelope.Kind.STATUS.content(0, body)), "");

@@ -49,6 +49,15 @@ record PayerReport(List<InsurerPaymentDecision> payments, List<PayerNotice> noti
                         .toList());
     }
 
+    /** Adds a notice for each check of which claims are missing. The report must have all known claims of a check. */
+    PayerReport withCheckNotices() {
+        Stream<PayerNotice> incomplete =
+                Remittance835Writer.groupBy(payments, InsurerPaymentDecision::transferKey).stream()
+                        .flatMap(transfer -> PayerNotice.ofCheck(transfer).stream());
+        return new PayerReport(
+                payments, Stream.concat(notices.stream(), incomplete).toList());
+    }
+
     /** Returns the ids of the Patients whose data the report discloses. */
     List<String> patients() {
         return Stream.concat(

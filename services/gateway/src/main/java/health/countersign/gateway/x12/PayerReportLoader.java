@@ -61,7 +61,7 @@ record PayerReportLoader(FhirServer fhir) {
                         all.payments().stream()
                                 .filter(payment -> transfers.contains(payment.transferKey()))
                                 .forEach(payment -> ids.add(payment.response().path("id")));
-                        return all.about(ids);
+                        return all.about(ids).withCheckNotices();
                     });
         });
     }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;
-import java.math.BigDecimal;
 import java.util.Optional;
 
 /**
@@ -13,8 +12,6 @@ import java.util.Optional;
  * benefits. The caller adds the id, the payer and the patient.
  */
 record PriorAdjudicationMapper(Parsed837Claim source) {
-    private static final String CODES = "https://x12.org/codes/";
-
     /** Returns empty if the payer has not decided yet, or if one of its amounts or dates is invalid. */
     static Optional<ObjectNode> of(Parsed837Claim source, Loop payer, JsonNode claim) {
         return ElementParser.ifValid(() -> new PriorAdjudicationMapper(source).map(payer, claim));
@@ -29,7 +26,7 @@ record PriorAdjudicationMapper(Parsed837Claim source) {
                 .put("outcome", "complete");
         response.set("type", claim.get("type"));
         response.putArray("total").add(benefit(payer.first("AMT", "D")));
-        addAdjustments(payer, response);
+        amounts().addAdjustments(payer, response);
         Segment decided = payer.first("DTP", "573");
         String payerId = payer.first("NM1", "PR").get(9);
         int sequence = 0;
@@ -39,7 +36,7 @@ record PriorAdjudicationMapper(Parsed837Claim source) {
                 if (decision.first("SVD", payerId).exists()) {
                     ObjectNode item = response.withArray("item").addObject().put("itemSequence", sequence);
                     item.putArray("adjudication").add(benefit(decision.first("SVD")));
-                    addAdjustments(decision, item);
+                    amounts().addAdjustments(decision, item);
                     decided = decided.exists() ? decided : decision.first("DTP", "573");
                 }
             }
@@ -52,29 +49,10 @@ record PriorAdjudicationMapper(Parsed837Claim source) {
     }
 
     private ObjectNode benefit(Segment paid) {
-        return adjudication(Claim837Mapper.HL7 + "adjudication", "benefit", ElementParser.amount(paid, 2));
+        return amounts().subtotal("benefit", ElementParser.amount(paid, 2));
     }
 
-    /** Maps the CAS segments. Each has a group code, followed by triples of a reason, an amount and a quantity. */
-    private void addAdjustments(Loop loop, ObjectNode holder) {
-        for (Segment cas : loop.all("CAS").toList()) {
-            for (int reason = 2; reason <= cas.elements().size(); reason += 3) {
-                if (!cas.get(reason).isEmpty()) {
-                    ObjectNode adjustment = adjudication(
-                            CODES + "claim-adjustment-group-codes",
-                            ElementParser.text(cas, 1),
-                            ElementParser.amount(cas, reason + 1));
-                    adjustment.set(
-                            "reason", Claim837Mapper.concept(CODES + "claim-adjustment-reason-codes", cas.get(reason)));
-                    holder.withArray("adjudication").add(adjustment);
-                }
-            }
-        }
-    }
-
-    private ObjectNode adjudication(String system, String category, BigDecimal amount) {
-        ObjectNode adjudication = JsonNodeFactory.instance.objectNode();
-        adjudication.set("category", Claim837Mapper.concept(system, category));
-        return adjudication.set("amount", Claim837Mapper.money(source, amount));
+    private AdjudicationMapper amounts() {
+        return AdjudicationMapper.of(source.provider());
     }
 }

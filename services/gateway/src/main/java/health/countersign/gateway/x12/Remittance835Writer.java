@@ -1,6 +1,7 @@
 package health.countersign.gateway.x12;
 
 import static health.countersign.gateway.x12.ElementParser.format;
+import static health.countersign.gateway.x12.ElementParser.shorten;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.claim.Adjustment;
@@ -12,6 +13,7 @@ import health.countersign.gateway.x12.syntax.Envelope.Content;
 import health.countersign.gateway.x12.syntax.Envelope.Kind;
 import health.countersign.gateway.x12.syntax.Envelope.Party;
 import health.countersign.gateway.x12.syntax.Envelope.Route;
+import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +32,10 @@ import java.util.stream.Collectors;
 /** Writes the X12 835 remittance advice (005010X221A1) for insurers' payment decisions. */
 final class Remittance835Writer {
     private static final int MAX_NAME = 60;
-    private static final int MAX_GIVEN_NAME = 35;
     private static final int MAX_ADDRESS_LINE = 55;
 
     private final List<Segment> body = new ArrayList<>();
+    private final List<Segment> providerAdjustments = new ArrayList<>();
     private final X12Settings settings;
     private final Route route;
 
@@ -90,14 +93,17 @@ final class Remittance835Writer {
 
     private List<Segment> transactionSet(List<InsurerPaymentDecision> payments) {
         InsurerPaymentDecision first = payments.get(0);
-        BigDecimal sum = payments.stream()
-                .map(payment -> payment.forProvider().paid().subtract(payment.withheld()))
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        BigDecimal sum = InsurerPaymentDecision.netAmount(payments);
         addHeader(first, sum);
-        addPayer(first.payer());
         JsonNode payee = first.claim().path("provider");
         String npi = payee.at("/identifier/value").asText();
-        body.add(Segment.of("N1", "PE", shorten(payee.path("display").asText(npi), MAX_NAME), "XX", npi));
+        Loop heading = first.segments().heading();
+        if (heading.first("N1").exists()) {
+            heading.split("N1").forEach(party -> body.addAll(party.only("N1", "N3", "N4", "REF", "PER")));
+        } else {
+            addPayer(first.payer());
+            body.add(Segment.of("N1", "PE", shorten(payee.path("display").asText(npi), MAX_NAME), "XX", npi));
+        }
         body.add(Segment.of("LX", 1));
         payments.forEach(this::addClaim);
         payments.forEach(payment -> addProviderAdjustment(
@@ -105,15 +111,22 @@ final class Remittance835Writer {
                 new ClaimResponseReader(payment.response()).withholdingReason(),
                 payment.controlNumber(),
                 payment.withheld()));
+        payments.forEach(
+                payment -> providerAdjustments.addAll(payment.segments().providerAdjustments()));
         // An 835 cannot report a negative payment, so an amount that the provider owes is carried forward.
         addProviderAdjustment(npi, "FB", first.traceNumber(), sum.min(BigDecimal.ZERO));
+        body.addAll(ProviderAdjustmentWriter.combine(providerAdjustments));
         return body;
     }
 
     private void addHeader(InsurerPaymentDecision first, BigDecimal sum) {
         String day = day(first.response().at("/payment/date"));
+        Loop stated = first.segments().heading();
+        String method = stated.first("BPR").get(4).matches("ACH|BOP|FWT")
+                ? stated.first("BPR").get(4)
+                : "CHK";
         List<Object> bpr = new ArrayList<>(
-                sum.signum() > 0 ? List.of("I", format(sum), "C", "CHK") : List.of("H", "0", "C", "NON"));
+                sum.signum() > 0 ? List.of("I", format(sum), "C", method) : List.of("H", "0", "C", "NON"));
         bpr.addAll(Collections.nCopies(11, ""));
         bpr.add(day.length() == 8 ? day : route.day());
         body.add(Segment.of("BPR", bpr.toArray()));
@@ -121,7 +134,10 @@ final class Remittance835Writer {
                 + settings.payer(first.payer().id())
                         .taxId()
                         .orElse(first.payer().id());
-        body.add(Segment.of("TRN", "1", first.traceNumber(), "1" + company.substring(company.length() - 9)));
+        body.add(
+                stated.first("TRN").exists()
+                        ? stated.first("TRN").with(2, first.traceNumber())
+                        : Segment.of("TRN", "1", first.traceNumber(), "1" + company.substring(company.length() - 9)));
         String currency = first.claim().at("/total/currency").asText();
         if (!currency.equals("USD")) {
             body.add(Segment.of("CUR", "PR", currency));
@@ -152,52 +168,61 @@ final class Remittance835Writer {
 
     private void addProviderAdjustment(String npi, String reason, String reference, BigDecimal amount) {
         if (amount.signum() != 0) {
-            body.add(Segment.of("PLB", npi, route.at().getYear() + "1231", List.of(reason, reference), format(amount)));
+            providerAdjustments.add(
+                    Segment.of("PLB", npi, route.at().getYear() + "1231", List.of(reason, reference), format(amount)));
         }
     }
 
     private void addClaim(InsurerPaymentDecision payment) {
         JsonNode claim = payment.claim();
-        Settlement settlement = payment.forProvider();
+        Settlement settlement = payment.decision().forProvider();
         BigDecimal share = Adjustment.sum(settlement
                 .allAdjustments()
                 .filter(adjustment -> adjustment.group().equals(Adjustment.PATIENT)));
-        body.add(Segment.of(
-                "CLP",
-                PatientClaimHistory.number(claim),
-                payment.isReversal() ? 22 : payment.payer().rank(),
-                format(settlement.charge()),
-                format(settlement.paid()),
-                share.signum() > 0 ? format(share) : "",
-                "ZZ",
-                payment.controlNumber()));
+        Loop stated = payment.segments().claim();
+        Segment clp = stated.first("CLP").exists()
+                ? stated.first("CLP")
+                : Segment.of("CLP").with(2, payment.payer().rank()).with(6, "ZZ");
+        body.add(clp.with(1, PatientClaimHistory.number(claim))
+                .with(2, payment.decision().isReversal() ? 22 : clp.get(2))
+                .with(3, format(settlement.charge()))
+                .with(4, format(settlement.paid()))
+                .with(5, share.signum() > 0 ? format(share) : "")
+                .with(7, payment.controlNumber()));
         addAdjustments(settlement);
         addPatient(payment);
+        stated.only("NM1", "MIA", "MOA", "REF").stream()
+                .filter(segment -> !segment.is("NM1", "QC"))
+                .forEach(body::add);
         body.add(Segment.of("DTM", "232", day(claim.at("/billablePeriod/start"))));
         body.add(Segment.of("DTM", "233", day(claim.at("/billablePeriod/end"))));
+        stated.only("DTM", "PER", "AMT", "QTY").stream()
+                .filter(segment -> !segment.is("DTM", "232") && !segment.is("DTM", "233"))
+                .forEach(body::add);
+        Map<Integer, Loop> statedLines = new HashMap<>();
+        payment.response()
+                .path("item")
+                .forEach(item -> statedLines.put(
+                        item.path("itemSequence").asInt(),
+                        PayerSegments.of(item).all()));
         for (int line = 0; line < settlement.lines().size(); line++) {
-            addServiceLine(settlement.lines().get(line), claim.path("item").get(line));
+            JsonNode item = claim.path("item").get(line);
+            addServiceLine(
+                    settlement.lines().get(line),
+                    item,
+                    statedLines.getOrDefault(item.path("sequence").asInt(), Loop.NONE));
         }
     }
 
     private void addPatient(InsurerPaymentDecision payment) {
-        JsonNode name = payment.patient().at("/name/0");
         String member =
                 payment.payer().insurance().at("/coverage/identifier/value").asText();
-        body.add(Segment.of(
-                "NM1",
-                "QC",
-                "1",
-                shorten(name.path("family").asText(), MAX_NAME),
-                shorten(name.at("/given/0").asText(), MAX_GIVEN_NAME),
-                "",
-                "",
-                "",
-                member.isEmpty() ? "" : "MI",
-                member));
+        body.add(X12Patient.withNameOf(payment.patient(), Segment.of("NM1", "QC", "1"))
+                .with(8, member.isEmpty() ? "" : "MI")
+                .with(9, member));
     }
 
-    private void addServiceLine(Settlement line, JsonNode item) {
+    private static Segment billedService(JsonNode item) {
         String revenue = item.at("/revenue/coding/0/code").asText();
         String system = item.at("/productOrService/coding/0/system").asText();
         boolean isRevenue = item.path("productOrService").path("coding").equals(item.at("/revenue/coding"));
@@ -207,13 +232,19 @@ final class Remittance835Writer {
                 item.at("/productOrService/coding/0/code").asText()));
         item.path("modifier")
                 .forEach(modifier -> code.add(modifier.at("/coding/0/code").asText()));
-        body.add(Segment.of(
+        return Segment.of(
                 "SVC",
                 code,
-                format(line.charge()),
-                format(line.paid()),
+                "",
+                "",
                 isRevenue ? "" : revenue,
-                format(item.at("/quantity/value").decimalValue())));
+                format(item.at("/quantity/value").decimalValue()));
+    }
+
+    /** Adds a line. The payer's own SVC is preferred, because the payer may have changed the code or the units. */
+    private void addServiceLine(Settlement line, JsonNode item, Loop stated) {
+        Segment service = stated.first("SVC").exists() ? stated.first("SVC") : billedService(item);
+        body.add(service.with(2, format(line.charge())).with(3, format(line.paid())));
         if (item.has("servicedDate")) {
             body.add(Segment.of("DTM", "472", day(item.path("servicedDate"))));
         } else {
@@ -221,10 +252,12 @@ final class Remittance835Writer {
             body.add(Segment.of("DTM", "151", day(item.at("/servicedPeriod/end"))));
         }
         addAdjustments(line);
+        stated.all("REF").filter(ref -> !ref.is("REF", "6R")).forEach(body::add);
         body.add(Segment.of(
                 "REF",
                 "6R",
                 item.at("/extension/0/valueString").asText(item.path("sequence").asText())));
+        body.addAll(stated.only("AMT", "QTY", "LQ"));
     }
 
     /**
@@ -240,10 +273,6 @@ final class Remittance835Writer {
         byReason.merge(List.of("OA", "192"), settlement.difference(), BigDecimal::add);
         byReason.values().removeIf(amount -> amount.signum() == 0);
         byReason.forEach((reason, amount) -> body.add(Segment.of("CAS", reason.get(0), reason.get(1), format(amount))));
-    }
-
-    private static String shorten(String text, int length) {
-        return text.substring(0, Math.min(text.length(), length)).stripTrailing();
     }
 
     private static String day(JsonNode date) {

@@ -58,13 +58,13 @@ final class Status277Writer {
      * @param isStored whether the claim is on a card, so that it has a payer claim control number
      */
     record Item(Parsed837Claim claim, String trace, List<String> codes, String reason, boolean isStored) {
-        static Item of(ClaimStatus delivery) {
+        static Item of(ClaimStatus claim) {
             return new Item(
-                    delivery.claim(),
-                    delivery.message().id(),
-                    status(delivery),
-                    delivery.explanation(),
-                    delivery.isClaim());
+                    claim.claim(),
+                    claim.message().id(),
+                    status(claim),
+                    claim.delivery().explanation(),
+                    claim.isClaim());
         }
 
         boolean isRejected() {

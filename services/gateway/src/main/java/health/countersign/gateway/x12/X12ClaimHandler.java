@@ -1,5 +1,6 @@
 package health.countersign.gateway.x12;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.claim.ClaimState;
 import health.countersign.gateway.delivery.DeliveryResult;
@@ -24,7 +25,9 @@ import java.util.Map;
  */
 public record X12ClaimHandler(X12Settings settings, MemberServiceConnection service) implements MessageFormatHandler {
     static final String NAME = "x12";
-    static final String MEDIA_TYPE = "application/edi-x12";
+    public static final String MEDIA_TYPE = "application/edi-x12";
+    private static final String RESUBMITTED =
+            "claim-resubmitted: The claim replaces an earlier claim with this number, which the payer has rejected.";
 
     @Override
     public String name() {
@@ -63,7 +66,7 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
         return fhir.read("Claim/" + source.id())
                 .compose(stored -> stored.filter(
                                 existing -> !existing.path("status").asText().equals("entered-in-error"))
-                        .map(existing -> Future.succeededFuture(duplicateResult(existing)))
+                        .map(existing -> duplicateResult(existing, fhir))
                         .orElseGet(() -> ClaimPatientMatcher.find(source, fhir)
                                 .compose(patients -> write(source, claim, patients, fhir))))
                 .recover(failure -> failure instanceof X12Exception unresolved
@@ -73,6 +76,14 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
     }
 
     /** Returns the result for a claim that was submitted before, possibly in another file. */
+    private static Future<DeliveryResult> duplicateResult(ObjectNode existing, FhirServer fhir) {
+        return PatientClaimHistory.of(existing.at("/patient/reference").asText(), fhir)
+                .map(history -> history.isRejected(existing)
+                        ? DeliveryResult.refused("claim-rejected: The payer has rejected this claim, and does not"
+                                + " receive an identical copy. Correct it, or send it as a replacement (CLM05-3 is 7).")
+                        : duplicateResult(existing));
+    }
+
     private static DeliveryResult duplicateResult(ObjectNode existing) {
         String name = "Claim/" + existing.path("id").asText();
         if (PatientClaimHistory.state(existing) == ClaimState.VOIDED) {
@@ -99,19 +110,37 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
                 .find(source, patients)
                 .compose(found -> {
                     link(claim, found);
-                    if (!Claim837Mapper.frequency(source).equals(Claim837Mapper.REPLACEMENT)) {
-                        return create(source, claim, fhir);
+                    if (Claim837Mapper.frequency(source).equals(Claim837Mapper.REPLACEMENT)) {
+                        return findPriorClaim(source, claim, patients, fhir)
+                                .compose(prior -> create(source, replacing(claim, prior), fhir));
                     }
-                    return findPriorClaim(source, claim, patients, fhir).compose(prior -> {
-                        ObjectNode related = claim.withArray("related").addObject();
-                        related.putObject("claim")
-                                .put("reference", "Claim/" + prior.path("id").asText());
-                        related.set(
-                                "relationship",
-                                Claim837Mapper.concept(Claim837Mapper.HL7 + "ex-relatedclaimrelationship", "prior"));
-                        return create(source, claim, fhir);
-                    });
+                    return findRejectedVersions(source, claim, fhir)
+                            .compose(rejected -> rejected.size() == 1
+                                    ? create(source, replacing(claim, rejected.get(0)), fhir)
+                                            .map(result -> result.withWarnings(List.of(RESUBMITTED)))
+                                    : create(source, claim, fhir));
                 });
+    }
+
+    /** A payer keeps no record of a rejected claim, so offices send its correction as an original claim. */
+    private static Future<List<ObjectNode>> findRejectedVersions(
+            Parsed837Claim source, ObjectNode claim, FhirServer fhir) {
+        if (!Claim837Mapper.frequency(source).equals(Claim837Mapper.ORIGINAL)) {
+            return Future.succeededFuture(List.of());
+        }
+        String patient = claim.at("/patient/reference").asText();
+        return fhir.search("Claim", Map.of("patient", patient, "identifier", FhirSearchEncoder.escape(source.number())))
+                .compose(sameNumber -> sameNumber.isEmpty()
+                        ? Future.succeededFuture(sameNumber)
+                        : PatientClaimHistory.of(patient, fhir).map(history -> history.rejectedVersionsOf(claim)));
+    }
+
+    private static ObjectNode replacing(ObjectNode claim, JsonNode prior) {
+        ObjectNode related = claim.withArray("related").addObject();
+        related.putObject("claim").put("reference", "Claim/" + prior.path("id").asText());
+        related.set(
+                "relationship", Claim837Mapper.concept(Claim837Mapper.HL7 + "ex-relatedclaimrelationship", "prior"));
+        return claim;
     }
 
     private Future<DeliveryResult> create(Parsed837Claim source, ObjectNode claim, FhirServer fhir) {

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Settings for receiving X12 claims.
+ * Settings for exchanging X12 files.
  *
+ * @param role whether the gateway serves a provider or a payer
  * @param zone the time zone of the dates in claims and responses
  * @param providers maps a provider's National Provider Identifier (NPI) to the organization that records the provider's
  *     visits. A provider needs an entry here if that organization's Encounters contain no NPI.
@@ -21,15 +22,18 @@ import java.util.Optional;
  *     {@code out} directory
  * @param settle how long a file in the claims folder must be unchanged before it is read
  * @param remittances how often to poll for insurers' claim responses and write them to the claims folder
+ * @param claims how often a payer's gateway polls for claims and writes them to the claims folder
  */
 public record X12Settings(
+        @Default("provider") Role role,
         @Default("UTC") String zone,
         Map<String, OrganizationId> providers,
         Map<String, PayerSettings> payers,
         @Default("false") boolean takeTests,
         Optional<Path> folder,
         @Default("5s") Duration settle,
-        @Default("5m") Duration remittances) {
+        @Default("5m") Duration remittances,
+        @Default("5m") Duration claims) {
 
     public X12Settings {
         try {
@@ -43,6 +47,17 @@ public record X12Settings(
         if (remittances.isZero()) {
             throw new IllegalArgumentException("'remittances' must be a positive duration");
         }
+        if (claims.isZero()) {
+            throw new IllegalArgumentException("'claims' must be a positive duration");
+        }
+    }
+
+    /** The side of the claim cycle that a gateway serves. */
+    public enum Role {
+        /** Sends 837 files, and receives 835 and 277CA files. */
+        PROVIDER,
+        /** Receives 837 files, and sends 835 and 277CA files. */
+        PAYER
     }
 
     /**
@@ -64,12 +79,16 @@ public record X12Settings(
         }
     }
 
+    public boolean isPayer() {
+        return role == Role.PAYER;
+    }
+
     PayerSettings payer(String id) {
         return payers.getOrDefault(
                 id, new PayerSettings(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
-    ZoneId timeZone() {
+    public ZoneId timeZone() {
         return ZoneId.of(zone);
     }
 }

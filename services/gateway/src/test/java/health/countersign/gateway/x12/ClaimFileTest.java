@@ -17,6 +17,7 @@ import health.countersign.gateway.journal.MessageState;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
 import health.countersign.gateway.journal.SensitiveMessageDetails;
 import health.countersign.gateway.journal.UndeliveredReason;
+import health.countersign.processes.Pyx12Extension;
 import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -64,7 +65,7 @@ class ClaimFileTest {
         assertThat(claim.path("insurance").findValuesAsText("sequence")).containsExactly("2", "1");
         assertThat(claim.has("careTeam")).isFalse();
         assertThat(ClaimPatientMatcher.identifiers(sent)).containsExactly("MRN-1002", "P-1002");
-        assertThat(ClaimPatientMatcher.birthDate(sent).orElseThrow()).hasToString("2018-07-21");
+        assertThat(sent.patient().birthDate().orElseThrow()).hasToString("2018-07-21");
     }
 
     @Test
@@ -131,16 +132,16 @@ class ClaimFileTest {
         ClaimFile file = read(PROFESSIONAL + INSTITUTIONAL.replace('*', '|'));
 
         assertThat(file.messages()).extracting(ParsedIncomingMessage::type).containsExactly("837P", "837P", "837I");
-        assertThat(ExampleClaimFiles.segments(report(file).acknowledgment())).contains("AK9*A*1*1*1", "AK9|A|1|1|1");
+        assertThat(validated(report(file).acknowledgment())).contains("AK9*A*1*1*1", "AK9|A|1|1|1");
     }
 
     @Test
     void rejectsClaimWithWrongTotalAndAcceptsTheOther() {
         ClaimFileSubmissionReport report = report(read(PROFESSIONAL.replace("P-1001*185.50", "P-1001*185.51")));
 
-        assertThat(PYX12.segments(report.acknowledgment()))
+        assertThat(validated(report.acknowledgment()))
                 .containsSequence("AK1*HC*4711*005010X222A1", "AK2*837*0001*005010X222A1", "IK5*A", "AK9*A*1*1*1");
-        assertThat(ExampleClaimFiles.segments(report.status()))
+        assertThat(validated(report.status()))
                 .containsSubsequence(
                         "TRN*2*BATCH-0310",
                         "QTY*90*1",
@@ -182,8 +183,8 @@ class ClaimFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "SE*57|SE*56|IK5*R*4|SE01 gives a count of '56', but the actual count is 57",
-                "SE*57*0001|SE*57*0002|IK5*R*3|SE02 is '0002'",
+                "SE*58|SE*56|IK5*R*4|SE01 gives a count of '56', but the actual count is 58",
+                "SE*58*0001|SE*58*0002|IK5*R*3|SE02 is '0002'",
                 "GE*1*|GE*2*|AK9*R*1*1*0*5|GE01 gives a count of '2'",
                 "GE*1*4711|GE*1*4710|AK9*R*1*1*0*4|GE02 is '4710'",
                 "HL*4*3|HL*4*2|IK3*HL*36*2000*7|The hierarchical level (HL) at segment 36 has the wrong parent",
@@ -199,27 +200,26 @@ class ClaimFileTest {
         assertThat(file.messages())
                 .singleElement()
                 .matches(stored -> stored.rejection().isPresent());
-        assertThat(PYX12.segments(report(file).acknowledgment())).contains(segment);
+        assertThat(validated(report(file).acknowledgment())).contains(segment);
         assertThat(report(file).status()).isEmpty();
     }
 
     @Test
     void reportsWrongTotalEvenInBrokenEnvelope() {
-        ClaimFile file = read(PROFESSIONAL.replace("SE*57", "SE*5").replace("P-1002*90", "P-1002*500"));
+        ClaimFile file = read(PROFESSIONAL.replace("SE*58", "SE*5").replace("P-1002*90", "P-1002*500"));
 
         assertThat(file.problems()).hasSize(2).last().asString().startsWith("Claim P-1002: items-do-not-add-up");
     }
 
     @Test
     void statusHasTheTotalsOfEachProvider() {
-        assertThat(PYX12.segments(report(read(INSTITUTIONAL)).status()))
+        assertThat(validated(report(read(INSTITUTIONAL)).status()))
                 .containsSequence("TRN*1*0", "STC*A1:19:PR**WQ*9400", "QTY*QA*1", "AMT*YU*9400");
     }
 
     @Test
     void storedClaimIsAValid837() {
-        assertThat(PYX12.segments(
-                        read(INSTITUTIONAL).messages().get(0).content().toString()))
+        assertThat(validated(read(INSTITUTIONAL).messages().get(0).content().toString()))
                 .filteredOn(segment -> segment.startsWith("CLM"))
                 .containsExactly("CLM*I-2001*9400***11:A:1**A*Y*Y");
     }
@@ -253,7 +253,7 @@ class ClaimFileTest {
         assertThat(read("").problems().get(0)).contains("The file does not begin with an ISA");
         assertThat(read(PROFESSIONAL.substring(0, 900)).problems().get(0)).contains("may be truncated");
         assertThat(read(PROFESSIONAL + "CLM*1~").problems().get(0)).contains("data after the IEA");
-        assertThat(read(PROFESSIONAL.replace("SE*57*0001~", "")).problems().get(0))
+        assertThat(read(PROFESSIONAL.replace("SE*58*0001~", "")).problems().get(0))
                 .contains("SE");
         assertThat(read(PROFESSIONAL.replace("IEA*1*000004711", "IEA*1*000004712"))
                         .problems()
@@ -272,6 +272,11 @@ class ClaimFileTest {
             ClaimFile file = read(new String(text));
 
             assertThat(file.messages()).isNotEmpty();
+            // A 999 repeats the ids and control numbers in ISA, GS and ST, so it can only be as valid as they are.
+            String intact = round % 2 == 0 ? PROFESSIONAL : INSTITUTIONAL;
+            if (new String(text).startsWith(intact.substring(0, intact.indexOf("BHT")))) {
+                PYX12.add(report(file).acknowledgment());
+            }
             assertThat(report(file).json().path("claims")).hasSameSizeAs(file.claims());
         }
     }
@@ -333,5 +338,9 @@ class ClaimFileTest {
                                 List.of()))))
                 .toList();
         return new ClaimFileSubmissionReport(file, messages, ZoneOffset.UTC);
+    }
+
+    private static List<String> validated(String file) {
+        return ExampleClaimFiles.segments(PYX12.add(file));
     }
 }

@@ -3,19 +3,29 @@ package health.countersign.gateway.x12;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.x12.syntax.Delimiters;
+import health.countersign.gateway.x12.syntax.Envelope.Kind;
+import health.countersign.gateway.x12.syntax.Envelope.Party;
+import health.countersign.gateway.x12.syntax.Envelope.Route;
 import health.countersign.gateway.x12.syntax.InterchangeReader;
+import health.countersign.gateway.x12.syntax.Segment;
 import health.countersign.platform.settings.Settings;
+import health.countersign.processes.Pyx12Extension;
 import io.vertx.core.buffer.Buffer;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.function.Uncheck;
 
 /** Example X12 files with fictitious patients. */
-final class ExampleClaimFiles {
-    static final String PROFESSIONAL = text("professional.837");
-    static final String INSTITUTIONAL = text("institutional.837");
-    static final X12Settings SETTINGS = Settings.of(X12Settings.class, Map.of());
+public final class ExampleClaimFiles {
+    public static final String PROFESSIONAL = text("professional.837");
+    public static final String INSTITUTIONAL = text("institutional.837");
+    public static final X12Settings SETTINGS = Settings.of(X12Settings.class, Map.of());
 
     private ExampleClaimFiles() {}
 
@@ -24,7 +34,7 @@ final class ExampleClaimFiles {
     }
 
     /** Returns the segments of an X12 response after checking its counts and control numbers. */
-    static List<String> segments(String response) {
+    public static List<String> segments(String response) {
         assertThat(InterchangeReader.read(response.getBytes(UTF_8)))
                 .flatExtracting(interchange -> interchange.groups())
                 .allSatisfy(group -> {
@@ -35,6 +45,37 @@ final class ExampleClaimFiles {
         return response.lines()
                 .map(line -> line.substring(0, line.length() - 1))
                 .toList();
+    }
+
+    /** Returns the Claims of an 837 file as the gateway writes them, each with its own 837 attached. */
+    public static List<ObjectNode> claims(String text) {
+        return read(text).claims().stream()
+                .map(source ->
+                        ClaimWriter.withOriginal(Claim837Mapper.of(source), Buffer.buffer(source.toInterchange())))
+                .toList();
+    }
+
+    /** Returns the segments of the 835 that the billing office receives for a claim, followed by its notices. */
+    public static List<String> remittance(ObjectNode claim, List<ObjectNode> responses, Pyx12Extension validator) {
+        ObjectNode patient = FhirServer.JSON.createObjectNode();
+        patient.withObject("/name/0").put("family", "Muñoz");
+        PayerReport report = PayerReport.of(patient, new PatientClaimHistory(List.of(claim), responses))
+                .withCheckNotices();
+        String advice = Remittance835Writer.write(report.payments(), "billing-office", SETTINGS);
+        return Stream.concat(
+                        segments(validator.add(advice)).stream(),
+                        report.notices().stream().map(PayerNotice::reason))
+                .toList();
+    }
+
+    /** Puts the segments between ST and SE into the envelopes of an interchange. */
+    public static String interchange(Kind kind, String segments) {
+        List<Segment> body =
+                Stream.of(segments.strip().split("~\\s*")).map(Segment::parse).toList();
+        Party payer = new Party("ZZ", "60054", "60054");
+        Party other = new Party("ZZ", "COUNTERSIGN", "COUNTERSIGN");
+        return new Route(Delimiters.DEFAULT, payer, other, false, LocalDateTime.of(2026, 3, 20, 10, 0))
+                .write(kind, List.of(kind.content(0, body)), "");
     }
 
     private static String text(String name) {

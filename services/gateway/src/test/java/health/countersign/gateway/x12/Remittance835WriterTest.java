@@ -7,6 +7,7 @@ import health.countersign.fhir.claim.ClaimAccount;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import health.countersign.platform.settings.Settings;
+import health.countersign.processes.Pyx12Extension;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -213,7 +214,7 @@ class Remittance835WriterTest {
                         "payers",
                         Map.of("87726", Map.of("address", address, "tax-id", "410000009", "phone", "5550100200"))));
 
-        assertThat(PYX12.segments(Remittance835Writer.write(payments(response), "office", settings)))
+        assertThat(validated(Remittance835Writer.write(payments(response), "office", settings)))
                 .containsSequence(
                         "N1*PR*NORTHERN",
                         "N3*1 MAIN ST",
@@ -237,9 +238,9 @@ class Remittance835WriterTest {
         response.withObject("/payment/identifier").put("value", "CHECK-9");
         Instant received = PatientClaimHistory.received(response);
 
-        assertThat(ClaimFolderPoller.settledTransfers(payments(response), received.minusSeconds(1)))
+        assertThat(RemittanceFolderWriter.settledTransfers(payments(response), received.minusSeconds(1)))
                 .isEmpty();
-        assertThat(ClaimFolderPoller.settledTransfers(payments(response), received))
+        assertThat(RemittanceFolderWriter.settledTransfers(payments(response), received))
                 .hasSize(1);
     }
 
@@ -330,7 +331,10 @@ class Remittance835WriterTest {
     }
 
     private List<String> remittance(ObjectNode... responses) {
-        return PYX12.segments(
-                Remittance835Writer.write(payments(responses), "billing-office", ExampleClaimFiles.SETTINGS));
+        return validated(Remittance835Writer.write(payments(responses), "billing-office", ExampleClaimFiles.SETTINGS));
+    }
+
+    private static List<String> validated(String file) {
+        return ExampleClaimFiles.segments(PYX12.add(file));
     }
 }

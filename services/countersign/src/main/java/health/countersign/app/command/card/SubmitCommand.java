@@ -48,7 +48,8 @@ import picocli.CommandLine.Parameters;
                     + " or by the organization given with --as. It is safe to rerun the command after an"
                     + " interruption, or every night. Nothing is submitted twice, and a changed resource becomes a"
                     + " new version.",
-            "X12 837 files are sent to the billing office's gateway, or to the gateway at --url. The"
+            "X12 837 and 270 files are sent to the billing office's gateway, and 835 and 277CA files to the"
+                    + " insurer's gateway, unless --as or --url selects another gateway. The"
                     + " output lists the outcome of each claim. Sending the same file again has no further effect.",
             "C-CDA documents are sent to the organization's gateway, or to the gateway at --url. The output"
                     + " lists the entries that were mapped and the entries that were left out.",
@@ -78,7 +79,7 @@ public final class SubmitCommand extends ServiceCommand {
             paramLabel = "FILE",
             arity = "1..*",
             description = "FHIR R4 resources or bundles of any type (JSON, NDJSON or XML, optionally gzipped),"
-                    + " folders of such files, C-CDA documents, or X12 837P and 837I files."
+                    + " folders of such files, C-CDA documents, or X12 files (837P, 837I, 835, 277CA, 270)."
                     + " With --patient, files of any other format."
                     + " Use - to read FHIR from standard input.")
     private List<Path> files;
@@ -123,7 +124,7 @@ public final class SubmitCommand extends ServiceCommand {
     @Option(
             names = "--answers",
             paramLabel = "DIR",
-            description = "For X12: directory in which to save the 999, the 277CA and, once an insurer has"
+            description = "For X12: directory in which to save the 999, the 277CA, the 271 and, once an insurer has"
                     + " responded, the 835.")
     private Path answers;
 

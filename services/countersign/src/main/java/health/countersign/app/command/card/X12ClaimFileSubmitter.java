@@ -8,9 +8,12 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.client.Response;
 import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.gateway.x12.payer.PayerResponseHandler;
 import health.countersign.gateway.x12.syntax.CleanedInterchangeText;
+import health.countersign.gateway.x12.syntax.InterchangeReader;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -25,9 +28,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sends X12 837 files to a gateway and prints the outcome of each claim.
+ * Sends X12 files to a gateway: claims, a payer's responses or eligibility inquiries. Prints the outcome of each claim.
  *
- * @param responseDir the directory in which to save the 999, 277CA and 835 responses
+ * @param responseDir the directory in which to save the gateway's X12 responses
  */
 record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration timeout, Optional<Path> responseDir) {
     private static final int FIRST_BYTES = 512;
@@ -39,7 +42,7 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
             return false;
         }
         try (InputStream bytes = Files.newInputStream(file)) {
-            return file.toString().matches("(?i).*\\.(837[pi]?|x12|edi)")
+            return file.toString().matches("(?i).*\\.(837[pi]?|835|277|270|x12|edi)")
                     || CleanedInterchangeText.looksLikeX12(bytes.readNBytes(FIRST_BYTES));
         } catch (IOException unreadable) {
             return false;
@@ -52,14 +55,20 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
      * @param explicitOrg whether the user specified the organization to act as
      */
     int send(List<Path> files, boolean explicitOrg) {
-        GatewayConnection gateway = GatewayConnection.of(caller, () -> organization(explicitOrg), "X12 claims");
         int exitCode = SubmitExitCodes.combine(
-                files.stream().map(file -> send(gateway, file)).toList());
+                files.stream().map(file -> send(file, explicitOrg)).toList());
         return exitCode == ExitCode.NOT_YET && timeout.isZero() ? ExitCode.OK : exitCode;
     }
 
-    private int send(GatewayConnection gateway, Path file) {
-        Response reply = postAndAwait(gateway, GatewayConnection.read(file, "split it into smaller files"));
+    private int send(Path file, boolean explicitOrg) {
+        Buffer content = GatewayConnection.read(file, "split it into smaller files");
+        String type = InterchangeReader.firstSetType(content.getBytes());
+        boolean isFromPayer = PayerResponseHandler.takes(type);
+        GatewayConnection gateway =
+                GatewayConnection.of(caller, () -> organization(explicitOrg, isFromPayer), "X12 claims");
+        String route =
+                type.equals("270") ? "/v1/eligibility?format=json" : "/v1/claims?remittance=" + responseDir.isPresent();
+        Response reply = postAndAwait(gateway, isFromPayer ? "/v1/remittances" : route, content);
         if (reply.status() == 404) {
             throw CommandFailure.usage(
                     gateway.address() + " does not accept claims; --url must be the address of a gateway");
@@ -69,7 +78,10 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
             console.line("  " + reply.problem());
             return ExitCode.NO;
         }
-        JsonObject report = reply.json();
+        return print(file, reply.json());
+    }
+
+    private int print(Path file, JsonObject report) {
         report.getJsonArray("problems").forEach(problem -> console.line("  rejected: " + problem));
         List<JsonObject> claims = claims(report);
         for (JsonObject claim : claims) {
@@ -84,6 +96,7 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
         for (JsonObject notice : ConsortiumStatusFormatter.objects(report.getJsonArray("notices", JsonArray.of()))) {
             console.line("  claim %s  %s".formatted(notice.getString("number"), notice.getString("reason")));
         }
+        report.getJsonObject("answers").getString("271", "").lines().forEach(segment -> console.line("  " + segment));
         responseDir.ifPresent(folder -> saveResponses(folder, file, report.getJsonObject("answers")));
         List<String> undelivered = claims.stream()
                 .map(claim -> claim.getString("state"))
@@ -100,7 +113,7 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
      * gateway has tried to deliver every claim, or on timeout. Reposting is safe, because the gateway ignores claims
      * that it has already received.
      */
-    private Response postAndAwait(GatewayConnection gateway, Buffer file) {
+    private Response postAndAwait(GatewayConnection gateway, String route, Buffer file) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Response reply;
         do {
@@ -109,8 +122,7 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
                     Duration.ofNanos(deadline - System.nanoTime())
                             .plusMillis(999)
                             .toSeconds());
-            reply = gateway.send((vertx, client) -> client.post(
-                    "/v1/claims?remittance=" + responseDir.isPresent(), file, Map.of("prefer", "wait=" + left)));
+            reply = gateway.send((vertx, client) -> client.post(route, file, Map.of("prefer", "wait=" + left)));
         } while (reply.isSuccess()
                 && claims(reply.json()).stream()
                         .anyMatch(claim -> claim.getString("state").equals("queued"))
@@ -119,7 +131,7 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
     }
 
     private static List<JsonObject> claims(JsonObject report) {
-        return ConsortiumStatusFormatter.objects(report.getJsonArray("claims"));
+        return ConsortiumStatusFormatter.objects(report.getJsonArray("claims", JsonArray.of()));
     }
 
     private void saveResponses(Path folder, Path file, JsonObject texts) {
@@ -130,29 +142,29 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
                 Files.writeString(target, texts.getString(kind));
             } catch (IOException unwritable) {
                 throw CommandFailure.usage(
-                        "the claims were sent, but the response file " + target + " could not be written", unwritable);
+                        "the file was sent, but the response file " + target + " could not be written", unwritable);
             }
             console.line("  wrote " + target);
         }
     }
 
     /**
-     * Chooses the organization whose gateway receives the claims. In order of preference, this is:
+     * Chooses the organization whose gateway receives the file. In order of preference, this is:
      *
      * <ul>
      *   <li>The organization given with {@code --as}.
      *   <li>The organization in the local consortium directory, if that directory holds exactly one.
-     *   <li>The first member that is allowed to write the billing section.
+     *   <li>The first insurer for a payer's file, and otherwise the first member that may write the billing section.
      * </ul>
      */
-    private OrganizationId organization(boolean explicitOrg) {
+    private OrganizationId organization(boolean explicitOrg, boolean isFromPayer) {
         if (explicitOrg || caller.directory().soleOrganization().isPresent()) {
             return caller.organization();
         }
         ConsortiumDocument document = new ConsortiumApiClient(caller).founded().document();
         return document.organizations().stream()
-                .map(organization -> organization.id())
-                .filter(id -> document.writes(id, Section.BILLING))
+                .filter(member -> isFromPayer ? member.isInsurer() : document.writes(member.id(), Section.BILLING))
+                .map(Organization::id)
                 .findFirst()
                 .orElseGet(caller::organization);
     }

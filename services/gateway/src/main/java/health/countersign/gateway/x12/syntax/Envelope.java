@@ -25,11 +25,15 @@ public record Envelope(Delimiters delimiters, Segment isa, Segment gs) {
      */
     public record Party(String qualifier, String id, String code) {}
 
-    /** The types of response documents, each with its functional group code and implementation guide. */
+    /** The types of documents, each with its functional group code and implementation guide. */
     public enum Kind {
         ACKNOWLEDGMENT("999", "FA", "005010X231A1"),
         STATUS("277", "HN", "005010X214"),
-        REMITTANCE("835", "HP", "005010X221A1");
+        REMITTANCE("835", "HP", "005010X221A1"),
+        PROFESSIONAL_CLAIM("837", "HC", "005010X222A1"),
+        INSTITUTIONAL_CLAIM("837", "HC", "005010X223A2"),
+        ELIGIBILITY_INQUIRY("270", "HS", "005010X279A1"),
+        ELIGIBILITY_RESPONSE("271", "HB", "005010X279A1");
 
         private final String set;
         private final String group;
@@ -39,6 +43,16 @@ public record Envelope(Delimiters delimiters, Segment isa, Segment gs) {
             this.set = set;
             this.group = group;
             this.guide = guide;
+        }
+
+        /** Returns the transaction set identifier (ST01), such as {@code 835}. */
+        public String set() {
+            return set;
+        }
+
+        /** Returns the implementation guide without its addenda, such as {@code 005010X221}. */
+        String baseGuide() {
+            return guide.replaceFirst("A\\d$", "");
         }
 
         /**
@@ -99,7 +113,14 @@ public record Envelope(Delimiters delimiters, Segment isa, Segment gs) {
                     "0",
                     isTest ? "T" : "P");
             Segment gs = Segment.of("GS", kind.group, from.code, to.code, day(), time(), number, "X", kind.guide);
-            return new Envelope(delimiters, isa, gs).write(sets);
+            return new Envelope(delimiters, isa, gs)
+                    .write(sets.stream()
+                            .map(set -> new Content(
+                                    set.header,
+                                    set.body.stream()
+                                            .map(AsciiTransliterator::apply)
+                                            .toList()))
+                            .toList());
         }
     }
 

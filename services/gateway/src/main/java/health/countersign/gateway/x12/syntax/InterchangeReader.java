@@ -58,6 +58,20 @@ public final class InterchangeReader {
                 .toList();
     }
 
+    /** Returns the type (ST01) of a file's first transaction set, or an empty string if the file has none. */
+    public static String firstSetType(byte[] file) {
+        try {
+            return read(file).stream()
+                    .flatMap(interchange -> interchange.groups().stream())
+                    .flatMap(group -> group.sets().stream())
+                    .map(set -> set.header().get(1))
+                    .findFirst()
+                    .orElse("");
+        } catch (X12Exception unreadable) {
+            return "";
+        }
+    }
+
     private Interchange read(CleanedInterchangeText text) {
         EDIInputFactory factory = EDIInputFactory.newFactory();
         factory.setProperty(EDIInputFactory.EDI_VALIDATE_CONTROL_CODE_VALUES, false);
@@ -102,7 +116,7 @@ public final class InterchangeReader {
             case SEGMENT_ERROR ->
                 throw X12Exception.unreadable("The segment %s is missing or out of place after segment %d (%s)."
                         .formatted(reader.getText(), count, tag));
-            case ELEMENT_DATA_BINARY -> throw X12Exception.unreadable("Binary data (BIN) is not allowed in an 837.");
+            case ELEMENT_DATA_BINARY -> throw X12Exception.unreadable("Binary data (BIN) is not supported.");
             default -> {}
         }
     }
@@ -114,7 +128,7 @@ public final class InterchangeReader {
         }
     }
 
-    /** Adds a component. No element of an 837 repeats, so a repetition separator is part of the text. */
+    /** Adds a component. The gateway reads no repeating element, so a repetition separator is part of the text. */
     private void addComponent(String text) {
         List<StringBuilder> components = elements.get(elements.size() - 1);
         if (isRepetition && !components.isEmpty()) {

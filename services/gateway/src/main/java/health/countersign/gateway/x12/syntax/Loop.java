@@ -31,6 +31,14 @@ public record Loop(List<Segment> segments) {
         return segments.stream().filter(segment -> segment.is(tag));
     }
 
+    /** Returns the segments that have one of the given tags, in their original order. */
+    public List<Segment> only(String... tags) {
+        List<String> wanted = List.of(tags);
+        return segments.stream()
+                .filter(segment -> wanted.contains(segment.tag()))
+                .toList();
+    }
+
     /** Returns the leading segments of this loop, stopping before the first segment whose tag is in {@code tags}. */
     public Loop before(String... tags) {
         List<String> ends = List.of(tags);

@@ -1,5 +1,6 @@
 package health.countersign.gateway.x12.syntax;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,6 +25,14 @@ public record Segment(String tag, List<List<String>> elements, char separator) {
                                 : List.of(String.valueOf(element)))
                         .toList(),
                 Delimiters.DEFAULT.component());
+    }
+
+    /** Parses one segment that has the default delimiters, and no terminator. */
+    public static Segment parse(String text) {
+        List<String> parts = List.of(text.split("\\*", -1));
+        return of(
+                parts.get(0),
+                parts.stream().skip(1).map(part -> List.of(part.split(":", -1))).toArray());
     }
 
     /** Returns the whole text of an element. Elements are numbered from 1, as in the implementation guides. */
@@ -52,6 +61,16 @@ public record Segment(String tag, List<List<String>> elements, char separator) {
                         .mapToObj(this::components)
                         .toList(),
                 separator);
+    }
+
+    /** Returns a copy with another value in one element. The value is a string, or a list of components. */
+    public Segment with(int element, Object value) {
+        List<List<String>> copy = new ArrayList<>(elements);
+        while (copy.size() < element) {
+            copy.add(List.of(""));
+        }
+        copy.set(element - 1, of(tag, value).elements().get(0));
+        return new Segment(tag, List.copyOf(copy), separator);
     }
 
     public String get(int element, int component) {

@@ -1,0 +1,48 @@
+package health.countersign.gateway.x12;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.SensitiveMessageDetails;
+import java.util.List;
+
+/**
+ * The delivery state of a stored X12 message about one claim.
+ *
+ * @param number the claim number (CLM01)
+ */
+public record DeliveryStatus(String number, JournalEntry message) {
+    /** Returns the reason why the message is not delivered, or else its warnings. */
+    String explanation() {
+        return reason().isEmpty() ? String.join(" ", warnings()) : reason();
+    }
+
+    /** Returns the status as one line of text. */
+    public String line() {
+        return "%s %s %s"
+                .formatted(number, message.state().wire(), explanation())
+                .strip();
+    }
+
+    /** Returns the status as an element of a report's {@code claims}. */
+    public ObjectNode json() {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("number", number)
+                .put("message", message.id())
+                .put("state", message.state().wire());
+        if (!reason().isEmpty()) {
+            json.put("reason", reason());
+        }
+        warnings().forEach(warning -> json.withArray("warnings").add(warning));
+        return json;
+    }
+
+    private String reason() {
+        return message.details().map(SensitiveMessageDetails::reason).orElse("");
+    }
+
+    private List<String> warnings() {
+        return message.details().map(SensitiveMessageDetails::warnings).orElse(List.of());
+    }
+}

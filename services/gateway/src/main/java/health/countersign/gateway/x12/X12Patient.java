@@ -1,0 +1,57 @@
+package health.countersign.gateway.x12;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.identity.IdentityDecision;
+import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.x12.syntax.Segment;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A patient as an X12 transaction describes them.
+ *
+ * @param name the NM1 segment
+ * @param demographics the DMG segment, or {@link Segment#NONE}
+ */
+public record X12Patient(Segment name, Segment demographics) {
+    private static final int MAX_FAMILY_NAME = 60;
+    private static final int MAX_GIVEN_NAME = 35;
+    private static final Map<String, String> SEXES = Map.of("F", "female", "M", "male");
+
+    /** Returns a copy of an NM1 segment with the current name of a FHIR person, if the resource has a family name. */
+    public static Segment withNameOf(JsonNode person, Segment nm1) {
+        return person.path("name")
+                .valueStream()
+                .filter(name -> name.has("family"))
+                .min(Comparator.comparing(name -> name.path("use").asText().matches("old|maiden|nickname")))
+                .map(name -> nm1.with(2, "1")
+                        .with(3, ElementParser.shorten(name.path("family").asText(), MAX_FAMILY_NAME))
+                        .with(4, ElementParser.shorten(name.at("/given/0").asText(), MAX_GIVEN_NAME)))
+                .orElse(nm1);
+    }
+
+    /** Returns the birth date if there is one. Throws an {@link X12Exception} if it is invalid. */
+    public Optional<LocalDate> birthDate() {
+        return Optional.of(demographics.get(2))
+                .filter(text -> !text.isEmpty())
+                .map(text -> ElementParser.day(text, "DMG02"));
+    }
+
+    /** Compares the name, the birth date and the sex with those of a stored FHIR Patient. */
+    public IdentityDecision compareWith(JsonNode stored) {
+        ObjectNode patient = FhirServer.JSON.createObjectNode();
+        patient.putArray("name")
+                .addObject()
+                .put("family", name.get(3))
+                .putArray("given")
+                .add(name.get(4))
+                .add(name.get(5));
+        birthDate().ifPresent(date -> patient.put("birthDate", date.toString()));
+        patient.put("gender", SEXES.getOrDefault(demographics.get(3), "unknown"));
+        return PatientIdentityComparator.compare(stored, patient);
+    }
+}

@@ -1,0 +1,77 @@
+package health.countersign.gateway.x12.payer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.x12.Claim837Mapper;
+import health.countersign.gateway.x12.ElementParser;
+import health.countersign.gateway.x12.Parsed837Claim;
+import health.countersign.gateway.x12.PatientClaimHistory;
+import health.countersign.gateway.x12.syntax.Delimiters;
+import health.countersign.gateway.x12.syntax.Envelope.Kind;
+import health.countersign.gateway.x12.syntax.Loop;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The content of a claim's 837, before it is addressed to the payer.
+ *
+ * @param body the segments between ST and SE
+ * @param gaps a sentence for each way in which the 837 falls short of the Claim
+ */
+record ClaimContent(Kind kind, Delimiters delimiters, boolean isTest, Loop body, List<String> gaps) {
+    /** The elements of a Claim that determine who is paid, how much, and for what. */
+    private static final List<String> REVIEWED = List.of(
+            "/type",
+            "/total",
+            "/provider",
+            "/insurer/identifier",
+            "/insurance/0/coverage/identifier",
+            "/payee",
+            "/billablePeriod",
+            "/diagnosis",
+            "/procedure",
+            "/careTeam",
+            "/item");
+
+    static ClaimContent of(Parsed837Claim original) {
+        return new ClaimContent(
+                original.kind(),
+                original.interchange().delimiters(),
+                original.interchange().isTest(),
+                new Loop(original.body()),
+                List.of());
+    }
+
+    /**
+     * Returns whether an attached 837 bills the same care for the same patient as its Claim. Other organizations review
+     * only the Claim, so the payer must not receive an attachment that differs from it.
+     */
+    static boolean agrees(Parsed837Claim original, PayerClaim claim) {
+        ObjectNode stored = claim.resource().deepCopy();
+        stored.path("item").findParents("encounter").forEach(item -> ((ObjectNode) item).remove("encounter"));
+        return ElementParser.ifValid(() -> {
+                    ObjectNode mapped = Claim837Mapper.of(original);
+                    return PatientClaimHistory.number(mapped).equals(claim.number())
+                            && original.patient().compareWith(claim.patient()).confirmsAddresseeByDemographics()
+                            && REVIEWED.stream()
+                                    .allMatch(path -> mapped.at(path).equals(ClaimContent::compare, stored.at(path)));
+                })
+                .orElse(false);
+    }
+
+    private static int compare(JsonNode one, JsonNode other) {
+        if (one.isNumber() && other.isNumber()) {
+            return one.decimalValue().compareTo(other.decimalValue());
+        }
+        return one.equals(other) ? 0 : 1;
+    }
+
+    ClaimContent withGap(String gap) {
+        return new ClaimContent(
+                kind,
+                delimiters,
+                isTest,
+                body,
+                Stream.concat(Stream.of(gap), gaps.stream()).toList());
+    }
+}

@@ -1,0 +1,208 @@
+package health.countersign.gateway.x12.payer;
+
+import static health.countersign.gateway.x12.ElementParser.formatDay;
+import static health.countersign.gateway.x12.ElementParser.shorten;
+import static health.countersign.gateway.x12.payer.MappingGaps.code;
+import static health.countersign.gateway.x12.payer.MappingGaps.require;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import health.countersign.fhir.claim.Payer;
+import health.countersign.gateway.x12.Claim837Mapper;
+import health.countersign.gateway.x12.CoverageMatcher;
+import health.countersign.gateway.x12.X12Patient;
+import health.countersign.gateway.x12.syntax.Segment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Maps the provider, the insured persons, the payer and the clinicians of a FHIR Claim to the loops of an 837. */
+record FhirPartyMapper(PayerClaim claim, ClaimReferences references, MappingGaps gaps) {
+    private static final String EIN = "urn:oid:2.16.840.1.113883.4.4";
+    private static final int MAX_NAME = 60;
+    private static final int MAX_ADDRESS_LINE = 55;
+    private static final int MAX_CITY = 30;
+    private static final Map<String, String> SEXES = Map.of("female", "F", "male", "M");
+    private static final Map<String, String> RELATIONSHIPS = Map.of("spouse", "01", "child", "19", "common", "53");
+
+    /** Returns the submitter, the receiver and the billing provider (loops 1000A, 1000B and 2000A). */
+    List<Segment> provider() {
+        JsonNode reference = claim.resource().path("provider");
+        JsonNode provider = references.resolve(reference);
+        String npi = require(references.identifier(reference, Claim837Mapper.NPI), "the NPI of its provider");
+        Segment name = name("85", reference, provider, "2");
+        String phone = provider.path("telecom")
+                .valueStream()
+                .filter(contact -> contact.path("system").asText().equals("phone"))
+                .map(contact -> contact.path("value").asText().replaceAll("\\D", ""))
+                .findFirst()
+                .orElse("");
+
+        List<Segment> segments = new ArrayList<>(List.of(
+                name.with(1, "41"),
+                Segment.of("PER", "IC", "", "TE", gaps.orUnknown(phone, "the provider's phone number")),
+                Segment.of("NM1", "40"),
+                Segment.of("HL", 1, "", "20", 1)));
+        String currency = claim.withTotal().at("/total/currency").asText();
+        if (!require(currency, "a currency").equals("USD")) {
+            segments.add(Segment.of("CUR", "85", currency));
+        }
+        segments.add(name.with(8, "XX").with(9, npi));
+        segments.addAll(address(provider, "the provider's address"));
+        String taxId = references.identifier(reference, EIN).replace("-", "");
+        segments.add(Segment.of("REF", "EI", gaps.orUnknown(taxId, "the provider's tax id")));
+        return segments;
+    }
+
+    /**
+     * Returns the subscriber, the payer and the patient (loops 2000B and 2000C).
+     *
+     * @param ownPayerId the payer id to use if the Claim has none
+     */
+    List<Segment> insured(String ownPayerId) {
+        JsonNode insurance = Payer.focalInsurance(claim.resource());
+        JsonNode coverage = references.resolve(insurance.path("coverage"));
+        String relationship = code(coverage.path("relationship"), system -> true);
+        if (relationship.isEmpty()) {
+            gaps.assume("The patient is listed as the subscriber, because the relationship is unknown.");
+        }
+        boolean isSelf = relationship.isEmpty() || relationship.equals("self");
+        JsonNode subscriber = isSelf ? claim.patient() : references.resolve(coverage.path("subscriber"));
+
+        List<Segment> segments = new ArrayList<>(List.of(
+                Segment.of("HL", 2, 1, "22", isSelf ? 0 : 1),
+                Segment.of("SBR", responsibility(insurance), isSelf ? "18" : "", groupNumber(coverage))
+                        .with(9, "ZZ"),
+                name("IL", coverage.path("subscriber"), subscriber, "1")
+                        .with(8, "MI")
+                        .with(9, memberId(insurance, coverage))));
+        if (isSelf) {
+            segments.addAll(demographics());
+        }
+        segments.add(payer(ownPayerId));
+        if (!isSelf) {
+            segments.add(Segment.of("HL", 3, 2, "23", 0));
+            segments.add(Segment.of("PAT", RELATIONSHIPS.getOrDefault(relationship, "G8")));
+            segments.add(name("QC", claim.resource().path("patient"), claim.patient(), "1"));
+            segments.addAll(demographics());
+        }
+        return segments;
+    }
+
+    private static char responsibility(JsonNode insurance) {
+        int order = insurance.path("sequence").asInt(1) - 1;
+        return order >= 0 && order < Claim837Mapper.PAYER_ORDER.length()
+                ? Claim837Mapper.PAYER_ORDER.charAt(order)
+                : 'U';
+    }
+
+    private static String groupNumber(JsonNode coverage) {
+        return CoverageMatcher.classValue(coverage, "group");
+    }
+
+    private static String memberId(JsonNode insurance, JsonNode coverage) {
+        return require(
+                insurance
+                        .at("/coverage/identifier/value")
+                        .asText(coverage.path("subscriberId")
+                                .asText(coverage.at("/identifier/0/value").asText())),
+                "the patient's member id");
+    }
+
+    private Segment payer(String ownPayerId) {
+        JsonNode insurer = claim.resource().path("insurer");
+        String system = insurer.at("/identifier/system").asText();
+        String id = system.isEmpty() || system.startsWith(Claim837Mapper.OWN)
+                ? insurer.at("/identifier/value").asText(ownPayerId)
+                : ownPayerId;
+        return Segment.of(
+                "NM1", "PR", "2", shorten(insurer.path("display").asText(id), MAX_NAME), "", "", "", "", "PI", id);
+    }
+
+    private List<Segment> demographics() {
+        JsonNode patient = claim.patient();
+        List<Segment> segments = new ArrayList<>(address(patient, "the patient's address"));
+        segments.add(Segment.of(
+                "DMG",
+                "D8",
+                require(formatDay(patient.path("birthDate")), "the patient's full birth date"),
+                SEXES.getOrDefault(patient.path("gender").asText(), "U")));
+        return segments;
+    }
+
+    /**
+     * Returns the clinicians of the whole claim (loops 2310), one for each role.
+     *
+     * @param roles the X12 entity codes that the claim's type allows, in order
+     * @param primaryRole the entity code for the FHIR role {@code primary}
+     */
+    List<Segment> clinicians(List<String> roles, String primaryRole) {
+        Map<String, Segment> byRole = new HashMap<>();
+        for (JsonNode member : claim.resource().path("careTeam")) {
+            String role = role(member.path("role"), primaryRole);
+            JsonNode reference = member.path("provider");
+            String npi = references.identifier(reference, Claim837Mapper.NPI);
+            if (npi.isEmpty() || !roles.contains(role) || byRole.containsKey(role)) {
+                gaps.omit("some members of careTeam");
+            } else {
+                byRole.put(
+                        role,
+                        name(role, reference, references.resolve(reference), "1")
+                                .with(8, "XX")
+                                .with(9, npi));
+            }
+            if (member.has("qualification")) {
+                gaps.omit("careTeam.qualification");
+            }
+        }
+        return roles.stream().filter(byRole::containsKey).map(byRole::get).toList();
+    }
+
+    private static String role(JsonNode role, String primaryRole) {
+        return switch (code(role, system -> true)) {
+            case "primary" -> primaryRole;
+            case "rendering" -> "82";
+            case "attending" -> "71";
+            case "referring" -> "DN";
+            case "supervisor" -> "DQ";
+            default ->
+                Claim837Mapper.ROLES.entrySet().stream()
+                        .filter(known ->
+                                known.getValue().equals(role.path("text").asText()))
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse("");
+        };
+    }
+
+    /** Returns an NM1 segment. Without a structured name, the whole name is written as the last name. */
+    private Segment name(String entity, JsonNode reference, JsonNode resource, String defaultType) {
+        String whole = resource.path("name").isTextual()
+                ? resource.path("name").asText()
+                : reference.path("display").asText();
+        Segment name =
+                X12Patient.withNameOf(resource, Segment.of("NM1", entity, defaultType, shorten(whole, MAX_NAME)));
+        return name.with(3, gaps.orUnknown(name.get(3), "the name in NM1*" + entity));
+    }
+
+    private List<Segment> address(JsonNode resource, String description) {
+        JsonNode address = resource.path("address")
+                .valueStream()
+                .filter(each -> !each.path("use").asText().equals("old"))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+        String state = address.path("state").asText();
+        String postalCode = address.path("postalCode").asText().replaceAll("[ -]", "");
+        return List.of(
+                Segment.of(
+                        "N3",
+                        shorten(gaps.orUnknown(address.at("/line/0").asText(), description), MAX_ADDRESS_LINE),
+                        shorten(address.at("/line/1").asText(), MAX_ADDRESS_LINE)),
+                Segment.of(
+                        "N4",
+                        shorten(gaps.orUnknown(address.path("city").asText(), description), MAX_CITY),
+                        state.matches("[A-Z]{2}") ? state : "",
+                        postalCode));
+    }
+}

@@ -1,0 +1,72 @@
+package health.countersign.gateway.x12.payer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.gateway.x12.syntax.X12Exception;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Collects the ways in which an 837 that is generated from a FHIR Claim falls short of it. */
+final class MappingGaps {
+    static final String UNKNOWN = "UNKNOWN";
+
+    private final Set<String> unknown = new LinkedHashSet<>();
+    private final Set<String> omitted = new LinkedHashSet<>();
+    private final Set<String> assumptions = new LinkedHashSet<>();
+
+    /** Returns a value without which no payer can adjudicate the claim, or throws an {@link X12Exception}. */
+    static String require(String value, String description) {
+        if (value.isEmpty()) {
+            throw X12Exception.invalid("The Claim lacks " + description + ".");
+        }
+        return value;
+    }
+
+    /** Returns the code that a CodeableConcept has in one of the given systems, or an empty string. */
+    static String code(JsonNode concept, Predicate<String> isSystem) {
+        return concept.path("coding")
+                .valueStream()
+                .filter(coding -> isSystem.test(coding.path("system").asText()))
+                .map(coding -> coding.path("code").asText())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns a value that X12 requires, or a placeholder if it is empty. */
+    String orUnknown(String value, String description) {
+        if (value.isEmpty()) {
+            unknown.add(description);
+        }
+        return value.isEmpty() ? UNKNOWN : value;
+    }
+
+    /** Records the fields of an element that are not in the given set. */
+    void omitOthers(JsonNode element, String prefix, Set<String> mapped) {
+        element.propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(field -> !mapped.contains(field))
+                .forEach(field -> omit(prefix + field));
+    }
+
+    void omit(String path) {
+        omitted.add(path);
+    }
+
+    void assume(String sentence) {
+        assumptions.add(sentence);
+    }
+
+    List<String> sentences() {
+        List<String> sentences = new ArrayList<>(assumptions);
+        if (!unknown.isEmpty()) {
+            sentences.add("The 837 has " + UNKNOWN + " for " + String.join(", ", unknown) + ".");
+        }
+        if (!omitted.isEmpty()) {
+            sentences.add("Only the FHIR Claim has " + String.join(", ", omitted) + ".");
+        }
+        return sentences;
+    }
+}

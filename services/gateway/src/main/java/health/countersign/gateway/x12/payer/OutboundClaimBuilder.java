@@ -1,0 +1,119 @@
+package health.countersign.gateway.x12.payer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.claim.ClaimState;
+import health.countersign.gateway.delivery.UnavailableException;
+import health.countersign.gateway.x12.ClaimIntake;
+import health.countersign.gateway.x12.ClaimWriter;
+import health.countersign.gateway.x12.PatientClaimHistory;
+import health.countersign.gateway.x12.syntax.X12Exception;
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.Optional;
+
+/** Builds the 837 for the current version of a Claim: an original, a replacement or a void. */
+record OutboundClaimBuilder(ClaimIntake intake) {
+    private static final String ATTACHMENT_DIFFERS =
+            "The attached 837 differs from the countersigned Claim, so it was not used.";
+
+    /**
+     * Returns the claim's files. Returns empty if this version changes nothing for the payer.
+     *
+     * @param includeAnswered whether to include a new claim to which the payer has already responded
+     */
+    Future<Optional<OutboundClaim>> build(PayerClaim claim, boolean includeAnswered) {
+        return previousVersion(claim).compose(previous -> {
+            boolean wasBilled = previous.filter(OutboundClaimBuilder::isBilled).isPresent();
+            Optional<PayerClaim> onFile =
+                    (wasBilled ? Optional.of(claim) : claim.prior()).flatMap(PayerClaim::versionOnFile);
+            boolean isNews = isBilled(claim.resource())
+                    ? includeAnswered
+                            || wasBilled
+                            || onFile.isPresent()
+                            || claim.responses().isEmpty()
+                    : wasBilled && onFile.isPresent();
+            // The payer has the replacement of a replaced claim, which a later edit or void must not undo.
+            boolean isOutdated = wasBilled && PatientClaimHistory.state(claim.resource()) == ClaimState.REPLACED;
+            return isNews && !isOutdated
+                    ? convert(claim, onFile).map(Optional::of)
+                    : Future.succeededFuture(Optional.empty());
+        });
+    }
+
+    private static boolean isBilled(JsonNode version) {
+        return version.path("status").asText().equals("active");
+    }
+
+    private Future<Optional<JsonNode>> previousVersion(PayerClaim claim) {
+        JsonNode current = claim.resource().at("/meta/versionId");
+        return intake.fhir()
+                .read("Claim/" + claim.id() + "/_history")
+                .map(history -> history.stream()
+                        .flatMap(bundle -> bundle.path("entry").valueStream())
+                        .map(entry -> entry.path("resource"))
+                        .dropWhile(version -> !version.at("/meta/versionId").equals(current))
+                        .skip(1)
+                        .findFirst());
+    }
+
+    private Future<OutboundClaim> convert(PayerClaim claim, Optional<PayerClaim> onFile) {
+        if (!claim.isAddressed()) {
+            return Future.succeededFuture(OutboundClaim.withheld(
+                    claim,
+                    "payer-uncertain",
+                    "There is no 837, because the claim may be for another insurer. Ask the provider to name the"
+                            + " member in 'insurer', and to refer to the Patient by its id."));
+        }
+        return content(claim)
+                .map(content -> new OutboundClaim(
+                        claim,
+                        new Payer837Writer(claim, content, intake.settings().timeZone()).write(onFile),
+                        Optional.of(String.join(" ", content.gaps()))
+                                .filter(gaps -> !gaps.isEmpty())
+                                .map(gaps -> new OutboundClaim.Notice("claim-incomplete", gaps))))
+                .recover(failure -> failure instanceof UnavailableException
+                        ? Future.failedFuture(failure)
+                        : Future.succeededFuture(OutboundClaim.withheld(
+                                claim, "claim-not-convertible", "There is no 837. " + describe(failure))));
+    }
+
+    /** Even an unexpected failure becomes a notice, because one malformed claim must not hold up all later claims. */
+    private static String describe(Throwable failure) {
+        return failure instanceof X12Exception
+                ? failure.getMessage()
+                : "The gateway had an internal error while converting the claim: " + failure;
+    }
+
+    private Future<ClaimContent> content(PayerClaim claim) {
+        return intake.vertx()
+                .executeBlocking(
+                        () -> ClaimWriter.original(claim.resource(), intake.settings())
+                                .map(original -> Optional.of(original)
+                                        .filter(attached -> ClaimContent.agrees(attached, claim))
+                                        .map(ClaimContent::of)),
+                        false)
+                .compose(attached -> {
+                    if (attached.isEmpty()) {
+                        return generate(claim);
+                    }
+                    return attached.get()
+                            .map(Future::succeededFuture)
+                            .orElseGet(() -> generate(claim).map(content -> content.withGap(ATTACHMENT_DIFFERS)));
+                });
+    }
+
+    private Future<ClaimContent> generate(PayerClaim claim) {
+        return ClaimReferences.load(claim.resource(), intake.fhir())
+                .map(references -> new FhirClaimMapper(claim, references, payerId()).map());
+    }
+
+    /** Returns the payer id for a claim that has none: one that the settings map to this member, or the member id. */
+    private String payerId() {
+        return intake.settings().payers().entrySet().stream()
+                .filter(payer -> payer.getValue().member().equals(Optional.of(intake.self())))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .findFirst()
+                .orElse(intake.self().value());
+    }
+}

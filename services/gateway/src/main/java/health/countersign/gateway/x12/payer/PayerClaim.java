@@ -1,0 +1,116 @@
+package health.countersign.gateway.x12.payer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.claim.ClaimAccount;
+import health.countersign.fhir.claim.ClaimDecision;
+import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.fhir.claim.Payer;
+import health.countersign.fhir.claim.X12Extension;
+import health.countersign.gateway.x12.PatientClaimHistory;
+import health.countersign.gateway.x12.syntax.ContentIdGenerator;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A Claim that the payer may have to adjudicate.
+ *
+ * @param isAddressed whether the claim is certainly for this payer. If not, the service cannot tell whose it is.
+ * @param history all claims and responses of the patient that the payer can read
+ */
+record PayerClaim(JsonNode resource, JsonNode patient, boolean isAddressed, PatientClaimHistory history) {
+    private static final int LINE_PREFIX_LENGTH = 8;
+
+    String id() {
+        return resource.path("id").asText();
+    }
+
+    /** Returns the claim number (CLM01). */
+    String number() {
+        return PatientClaimHistory.number(resource);
+    }
+
+    /** Returns the payer's own responses, oldest first. */
+    List<JsonNode> responses() {
+        return history.responsesTo(resource)
+                .filter(response ->
+                        Payer.of(resource, response).key().equals(addressee().key()))
+                .toList();
+    }
+
+    private Payer addressee() {
+        return new Payer(resource.path("insurer"), Payer.focalInsurance(resource));
+    }
+
+    /** Returns the payer's decisions that have not been reversed. */
+    List<ClaimDecision> decisions() {
+        return ClaimDecision.unreversed(ClaimDecision.of(withTotal(), responses()));
+    }
+
+    /** Returns the claim with its total charge, which FHIR allows a claim to omit. */
+    JsonNode withTotal() {
+        return ClaimAccount.withTotal(resource);
+    }
+
+    BigDecimal charge() {
+        return withTotal().at("/total/value").decimalValue();
+    }
+
+    /** Returns whether the payer has rejected the claim, and has neither accepted nor decided it since. */
+    boolean isRejected() {
+        List<JsonNode> responses = responses();
+        return !responses.isEmpty()
+                && new ClaimResponseReader(responses.get(responses.size() - 1)).isRejection()
+                && decisions().isEmpty();
+    }
+
+    /** Returns the numbers that the payer has assigned to the claim, oldest first. */
+    List<String> controlNumbers() {
+        return responses().stream()
+                .map(response -> response.at("/identifier/0/value").asText())
+                .filter(number -> !number.isEmpty())
+                .toList();
+    }
+
+    /** Returns the claim that this claim replaces. */
+    Optional<PayerClaim> prior() {
+        return resource.path("related")
+                .valueStream()
+                .filter(related ->
+                        related.path("relationship").findValuesAsText("code").contains("prior"))
+                .flatMap(related -> history.index().claimOf(related).stream())
+                .filter(claim -> !claim.equals(resource))
+                .findFirst()
+                .map(claim -> new PayerClaim(claim, patient, isAddressed, history));
+    }
+
+    /**
+     * Returns the version of the claim that the payer has on file: this one, or else the latest earlier one that the
+     * payer has not rejected.
+     */
+    Optional<PayerClaim> versionOnFile() {
+        return Stream.iterate(Optional.of(this), Optional::isPresent, version -> version.flatMap(PayerClaim::prior))
+                .limit(history.claims().size() + 1L)
+                .flatMap(Optional::stream)
+                .filter(version -> !version.isRejected())
+                .findFirst();
+    }
+
+    /**
+     * Returns the line control number (REF*6R) that the payer receives for an item, and returns in its 835. An
+     * original and its replacement can have the same claim number and charge, so a replacement always gets numbers
+     * of its own.
+     */
+    String lineNumber(JsonNode item) {
+        return X12Extension.LINE
+                .text(item)
+                .filter(own -> !resource.has("related"))
+                .orElseGet(() -> ContentIdGenerator.uuid(id())
+                                .toString()
+                                .substring(0, LINE_PREFIX_LENGTH)
+                                .toUpperCase(Locale.ROOT)
+                        + "-" + item.path("sequence").asInt());
+    }
+}

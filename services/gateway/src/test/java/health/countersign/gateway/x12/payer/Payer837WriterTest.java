@@ -1,0 +1,212 @@
+package health.countersign.gateway.x12.payer;
+
+import static health.countersign.gateway.x12.ExampleClaimFiles.INSTITUTIONAL;
+import static health.countersign.gateway.x12.ExampleClaimFiles.PROFESSIONAL;
+import static health.countersign.gateway.x12.ExampleClaimFiles.SETTINGS;
+import static health.countersign.gateway.x12.ExampleClaimFiles.segments;
+import static health.countersign.gateway.x12.payer.PayerFixtures.claim;
+import static health.countersign.gateway.x12.payer.PayerFixtures.json;
+import static health.countersign.gateway.x12.payer.PayerFixtures.load;
+import static health.countersign.gateway.x12.payer.PayerFixtures.received;
+import static health.countersign.gateway.x12.payer.PayerFixtures.replacing;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.x12.ClaimWriter;
+import health.countersign.gateway.x12.ExampleClaimFiles;
+import health.countersign.gateway.x12.Parsed837Claim;
+import health.countersign.processes.Pyx12Extension;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class Payer837WriterTest {
+    @RegisterExtension
+    static final Pyx12Extension PYX12 = new Pyx12Extension();
+
+    private static final String FHIR_CLAIM = """
+            {"resourceType": "Claim", "id": "c-1", "status": "active", "use": "claim", "created": "2026-03-10",
+             "type": {"coding": [{"code": "professional"}]}, "provider": {"reference": "Organization/o"},
+             "insurer": {"display": "Prairie Mutual"}, "accident": {"date": "2026-03-08"},
+             "insurance": [{"sequence": 1, "focal": true, "coverage": {"reference": "Coverage/c"}}],
+             "diagnosis": [
+               {"sequence": 1, "diagnosisReference": {"reference": "Condition/hidden"}},
+               {"sequence": 2, "diagnosisCodeableConcept":
+                 {"coding": [{"system": "http://hl7.org/fhir/sid/icd-10-cm", "code": "J06.9"}]}}],
+             "item": [{"sequence": 1, "diagnosisSequence": [2], "servicedDate": "2026-03-09",
+               "productOrService": {"coding": [{"system": "http://www.ama-assn.org/go/cpt", "code": "99213"}]},
+               "locationCodeableConcept":
+                 {"coding": [{"system": "http://terminology.hl7.org/CodeSystem/ex-serviceplace", "code": "11"}]},
+               "net": {"value": 150.00, "currency": "USD"}}]}
+            """;
+    private static final ClaimReferences REFERENCES = new ClaimReferences(Map.of(
+            "Organization/o", json("""
+                    {"name": "Clínica Søndergård",
+                     "address": [{"line": ["1 Main St"], "city": "Madison", "state": "WI"}],
+                     "identifier": [{"system": "http://hl7.org/fhir/sid/us-npi", "value": "1234567893"},
+                                    {"system": "urn:oid:2.16.840.1.113883.4.4", "value": "39-0000001"}]}
+                    """),
+            "Coverage/c", json("""
+                    {"subscriberId": "W1", "subscriber": {"reference": "RelatedPerson/r"},
+                     "relationship": {"coding": [{"code": "spouse"}]},
+                     "class": [{"type": {"coding": [{"code": "group"}]}, "value": "G7"}]}
+                    """),
+            "RelatedPerson/r", json("{\"name\": [{\"family\": \"Muñoz\", \"given\": [\"José\"]}]}")));
+
+    @Test
+    void payerReceivesEverySegmentOfTheProvidersClaim() {
+        List<String> received = Stream.of(PROFESSIONAL, INSTITUTIONAL)
+                .flatMap(file -> ExampleClaimFiles.claims(file).stream())
+                .flatMap(claim ->
+                        forward(load(List.of(received(claim)), List.of()).get(0), Optional.empty()).stream())
+                .toList();
+
+        assertThat(received)
+                .containsAll(segments((PROFESSIONAL + INSTITUTIONAL).replace('Ñ', 'N')).stream()
+                        .filter(segment -> !segment.matches("(ISA|GS|BHT|NM1.4[01]|HL|SE|GE|IEA)\\*.*"))
+                        .toList())
+                .contains("NM1*41*2*LAKESIDE BILLING*****46*COUNTERSIGN", "NM1*40*2*PRAIRIE MUTUAL*****46*60054");
+    }
+
+    @Test
+    void replacementAndVoidNameTheVersionThatThePayerHasOnFile() {
+        ObjectNode first = claim(PROFESSIONAL);
+        ObjectNode rejected = replacing(claim(PROFESSIONAL.replace("J069", "J00")), first);
+        ObjectNode latest = replacing(claim(PROFESSIONAL.replace("REF*G1*AUTH-77", "REF*F8*COUNTERSIGN-ID")), rejected);
+        List<PayerClaim> claims =
+                load(List.of(first, rejected, latest), List.of(answer(first, "queued"), answer(rejected, "error")));
+        Optional<PayerClaim> onFile = claims.get(1).versionOnFile();
+
+        assertThat(forward(claims.get(2), onFile))
+                .contains(
+                        "CLM*P-1001*185.50***11:B:7*Y*A*Y*Y",
+                        "REF*F8*ICN-queued",
+                        "REF*D9*" + claims.get(2).id())
+                .doesNotContain("REF*F8*COUNTERSIGN-ID", "REF*6R*LINE-A");
+        latest.put("status", "cancelled");
+        assertThat(forward(claims.get(2), claims.get(2).versionOnFile()))
+                .contains(
+                        "CLM*P-1001*185.50***11:B:8*Y*A*Y*Y",
+                        "REF*F8*" + claims.get(2).id());
+    }
+
+    @Test
+    void replacementOfARejectedClaimIsAnOriginalForThePayer() {
+        ObjectNode first = claim(PROFESSIONAL);
+        ObjectNode second = replacing(
+                claim(PROFESSIONAL.replace("11:B:1", "11:B:7").replace("REF*G1*AUTH-77", "REF*F8*ICN")), first);
+        List<PayerClaim> claims = load(List.of(first, second), List.of(answer(first, "error")));
+
+        assertThat(forward(claims.get(1), claims.get(0).versionOnFile()))
+                .contains("CLM*P-1001*185.50***11:B:1*Y*A*Y*Y")
+                .noneMatch(segment -> segment.startsWith("REF*F8"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "99213,99215",
+        "J069,I214",
+        "19750403,19800101",
+        "XX*1234567893,XX*1122334455",
+        "MI*W100200300,MI*W9",
+        "P-1001,P-7"
+    })
+    void attachmentThatDiffersFromTheClaimIsNotTrusted(String reviewed, String forged) {
+        PayerClaim claim = load(List.of(claim(PROFESSIONAL)), List.of()).get(0);
+
+        assertThat(ClaimContent.agrees(original(claim.resource()), claim)).isTrue();
+        assertThat(ClaimContent.agrees(original(claim(PROFESSIONAL.replace(reviewed, forged))), claim))
+                .isFalse();
+    }
+
+    @Test
+    void fhirClaimBecomesAValid837WithItsGapsReported() {
+        PayerClaim claim = load(List.of(received(json(FHIR_CLAIM))), List.of()).get(0);
+        ClaimContent content = new FhirClaimMapper(claim, REFERENCES, "60054").map();
+
+        assertThat(write(claim, content, Optional.empty()))
+                .containsSubsequence(
+                        "NM1*85*2*Clinica Sondergard*****XX*1234567893",
+                        "REF*EI*390000001",
+                        "SBR*P**G7******ZZ",
+                        "NM1*IL*1*Munoz*Jose****MI*W1",
+                        "NM1*PR*2*Prairie Mutual*****PI*60054",
+                        "PAT*01",
+                        "NM1*QC*1*Munoz*Elena",
+                        "CLM*c-1*150***11:B:1*N*A*Y*I",
+                        "HI*ABK:J069",
+                        "SV1*HC:99213*150*UN*1***1");
+        assertThat(content.gaps())
+                .containsExactly(
+                        "The 837 has UNKNOWN for the provider's phone number, the patient's address.",
+                        "Only the FHIR Claim has the diagnoses without an ICD-10-CM code, accident.");
+    }
+
+    /** Release 9781805c attached no 837 to its claims. */
+    @Test
+    void claimWithoutItsOwn837KeepsItsCodesAndAmounts() {
+        for (String file : List.of(PROFESSIONAL, INSTITUTIONAL)) {
+            PayerClaim claim = load(List.of(claim(file)), List.of()).get(0);
+            ClaimContent content = new FhirClaimMapper(claim, new ClaimReferences(Map.of()), "other").map();
+            JsonNode again = claim(String.join("~", write(claim, content, Optional.empty())) + "~");
+
+            assertThat(again.path("diagnosis")).isEqualTo(claim.resource().path("diagnosis"));
+            assertThat(again.path("procedure")).isEqualTo(claim.resource().path("procedure"));
+            assertThat(again.at("/total/value").decimalValue()).isEqualByComparingTo(claim.charge());
+            assertThat(again.path("item").findValues("modifier"))
+                    .isEqualTo(claim.resource().path("item").findValues("modifier"));
+            assertThat(again.at("/insurer/identifier"))
+                    .isEqualTo(claim.resource().at("/insurer/identifier"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "professional|pharmacy|neither professional nor institutional",
+                "Organization/o|Organization/x|the NPI of its provider",
+                "Coverage/c|Coverage/x|the patient's member id",
+                "icd-10-cm|sct|a diagnosis with an ICD-10-CM code",
+                "go/cpt|go/other|a CPT or HCPCS code of item 1",
+                "ex-serviceplace|other|the place of service of item 1",
+                "2026-03-09|2026-03|the day of item 1",
+                "150.00|1e400|the net amount of item 1",
+                "150.00|150.005|the net amount of item 1",
+                "150.00|-150|a charge that is not negative"
+            })
+    void reportsWhyAFhirClaimCannotBeConverted(String right, String wrong, String reason) {
+        PayerClaim claim = load(List.of(received(json(FHIR_CLAIM.replace(right, wrong)))), List.of())
+                .get(0);
+
+        assertThatThrownBy(() -> new FhirClaimMapper(claim, REFERENCES, "60054").map())
+                .hasMessageContaining(reason);
+    }
+
+    private static ObjectNode answer(JsonNode claim, String outcome) {
+        return received(json("""
+                {"resourceType": "ClaimResponse", "status": "active", "outcome": "%1$s",
+                 "identifier": [{"value": "ICN-%1$s"}], "request": {"reference": "Claim/%2$s"}}
+                """.formatted(outcome, claim.path("id").asText())));
+    }
+
+    private static Parsed837Claim original(JsonNode claim) {
+        return ClaimWriter.original(claim, SETTINGS).orElseThrow();
+    }
+
+    private static List<String> forward(PayerClaim claim, Optional<PayerClaim> onFile) {
+        return write(claim, ClaimContent.of(original(claim.resource())), onFile);
+    }
+
+    private static List<String> write(PayerClaim claim, ClaimContent content, Optional<PayerClaim> onFile) {
+        return segments(PYX12.add(new Payer837Writer(claim, content, ZoneOffset.UTC).write(onFile)));
+    }
+}
