@@ -190,6 +190,17 @@ class FhirReaderTest {
     }
 
     @Test
+    void searchForRecentChangesIncludesItsLowerBound() {
+        List<JsonNode> oldestFirst = all("Observation", Map.of("_sort", "_lastUpdated"));
+        String first = oldestFirst.get(0).at("/meta/lastUpdated").asText();
+
+        assertThat(all("Observation", Map.of("_lastUpdated", "ge" + first, "_count", "4")))
+                .isEqualTo(oldestFirst);
+        assertThat(all("Observation", Map.of("_lastUpdated", "ge2999,le2998"))).isEqualTo(oldestFirst);
+        assertThat(all("Observation", Map.of("_lastUpdated", "gt2999"))).isEmpty();
+    }
+
+    @Test
     void pagesDoNotOverlap() {
         assertThat(months(Map.of("patient", patient, "_count", "3", "_sort", "-date")))
                 .containsExactly("10", "09", "08", "07", "06", "05", "04", "03", "02", "01");

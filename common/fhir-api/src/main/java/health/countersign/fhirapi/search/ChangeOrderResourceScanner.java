@@ -1,5 +1,6 @@
 package health.countersign.fhirapi.search;
 
+import health.countersign.fhir.search.DateCondition;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.entry.ResourceRepository;
@@ -19,9 +20,20 @@ final class ChangeOrderResourceScanner {
         this.resources = resources;
         this.type = query.type().orElseThrow();
         this.latestFirst = query.order().descending();
-        this.changed = latestFirst ? Long.MAX_VALUE : Long.MIN_VALUE;
+        this.changed = latestFirst ? Long.MAX_VALUE : lastExcludedTime(query);
         this.version = new Version(0, 0);
         query.page().after().ifPresent(this::resumeAfter);
+    }
+
+    /** Returns a time before all matches, so that polling for recent changes does not scan the older resources. */
+    private static long lastExcludedTime(SearchQuery query) {
+        return query.applied().stream()
+                .filter(parameter -> parameter.getKey().equals("_lastUpdated")
+                        && parameter.getValue().matches("g[et][^,]+"))
+                .mapToLong(parameter ->
+                        DateCondition.of(parameter.getValue()).interval().low() - 1)
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 
     private void resumeAfter(Cursor after) {
