@@ -28,7 +28,7 @@ Receivables:
           state: {$ref: "#/components/schemas/ClaimState"}
           lists: {type: array, items: {type: string}, description: The lists that include the claim.}
           currency: {type: string}
-          charge: {type: number}
+          charge: {type: number, description: Missing if the claim states no amount. The balance is then zero.}
           paid: {type: number}
           writtenOff: {type: number}
           patientShare: {type: number}

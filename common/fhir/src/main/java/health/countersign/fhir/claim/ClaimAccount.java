@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The state and the amounts of a claim, as its provider accounts for them.
  *
+ * @param charge the claim's total, or else the sum of its items; empty if the claim states no amount
  * @param paid the payments to the provider, less reversals and refunds
  * @param adjustments the adjustments of the decision that is in effect, one for each group and reason
  * @param isUnderpaid whether that decision leaves an amount that is neither written off nor the patient's cost sharing
@@ -21,7 +23,7 @@ import java.util.stream.Collectors;
 public record ClaimAccount(
         ClaimState state,
         String currency,
-        BigDecimal charge,
+        Optional<BigDecimal> charge,
         BigDecimal paid,
         List<Adjustment> adjustments,
         boolean isUnderpaid) {
@@ -31,9 +33,9 @@ public record ClaimAccount(
 
     /** Computes an account. Each payment is a PaymentNotice or a {@code detail} of a PaymentReconciliation. */
     static ClaimAccount of(JsonNode stored, ClaimState initial, List<JsonNode> responses, List<JsonNode> payments) {
-        JsonNode claim = withTotal(stored);
+        Optional<BigDecimal> charge = charge(stored);
+        JsonNode claim = withTotal(stored, charge, responses);
         String currency = claim.at("/total/currency").asText();
-        BigDecimal charge = AdjudicationList.cents(claim.path("total")).orElse(BigDecimal.ZERO);
         List<ClaimDecision> decisions = ClaimDecision.of(claim, responses);
         // A second payer repeats the first payer's adjustments, so only its payment is added.
         Optional<ClaimDecision> current = ClaimDecision.unreversed(decisions).stream()
@@ -69,13 +71,27 @@ public record ClaimAccount(
 
     /** Without a decision, only a full payment counts, because a patient's copayment does not answer a claim. */
     private Optional<ClaimState.Event> outcome(Optional<ClaimDecision> current) {
+        if (charge.isEmpty()) {
+            // Without a charge, a response can neither pay the claim in full nor imply a denial by its adjustments.
+            return current.map(decision ->
+                    isDenial(decision) && statesPayment(decision) ? ClaimState.Event.DENY : ClaimState.Event.ANSWER);
+        }
         if (balance().signum() <= 0 && (current.isPresent() || paid.signum() > 0)) {
             return Optional.of(ClaimState.Event.PAY);
         }
-        return current.map(decision -> decision.settlement().paid().signum() == 0
-                        && adjustments.stream().noneMatch(Adjustment::isCostSharing)
-                ? ClaimState.Event.DENY
-                : ClaimState.Event.PAY_IN_PART);
+        return current.map(decision -> isDenial(decision) ? ClaimState.Event.DENY : ClaimState.Event.PAY_IN_PART);
+    }
+
+    private boolean isDenial(ClaimDecision decision) {
+        return decision.settlement().paid().signum() == 0
+                && adjustments.stream().noneMatch(Adjustment::isCostSharing);
+    }
+
+    private static boolean statesPayment(ClaimDecision decision) {
+        JsonNode response = decision.response();
+        return AdjudicationList.amount(response.path("payment"))
+                .or(() -> new AdjudicationList(response.findParents("category")).sum(AdjudicationList.BENEFIT))
+                .isPresent();
     }
 
     /** Returns the amount that nobody owes. A denial is never written off, because it can be appealed. */
@@ -89,9 +105,12 @@ public record ClaimAccount(
                 adjustments.stream().filter(adjustment -> adjustment.group().equals(Adjustment.PATIENT)));
     }
 
-    /** Returns the amount that is still open. It is negative if the provider owes a refund. */
+    /** Returns the open amount. It is negative if the provider owes a refund, and zero if the charge is unknown. */
     public BigDecimal balance() {
-        return (state.isClosed() ? BigDecimal.ZERO : charge.subtract(writtenOff())).subtract(paid);
+        return state.isClosed()
+                ? paid.negate()
+                : charge.map(known -> known.subtract(writtenOff()).subtract(paid))
+                        .orElse(BigDecimal.ZERO);
     }
 
     private static boolean fallsShort(Settlement settlement) {
@@ -101,19 +120,32 @@ public record ClaimAccount(
         return settlement.paid().add(expected).compareTo(settlement.charge()) < 0;
     }
 
+    /** Returns the claim with a total, which FHIR allows a claim to omit. The default is the sum of its items. */
     public static JsonNode withTotal(JsonNode claim) {
-        if (claim.has("total")) {
+        return withTotal(claim, charge(claim), List.of());
+    }
+
+    private static Optional<BigDecimal> charge(JsonNode claim) {
+        return AdjudicationList.cents(claim.path("total"))
+                .or(() -> claim.path("item")
+                        .valueStream()
+                        .flatMap(item -> AdjudicationList.cents(item.path("net")).stream())
+                        .reduce(BigDecimal::add));
+    }
+
+    /** Returns the claim with a total. A claim that has neither a charge nor a currency takes its payer's currency. */
+    private static JsonNode withTotal(JsonNode claim, Optional<BigDecimal> charge, List<JsonNode> responses) {
+        if (AdjudicationList.cents(claim.path("total")).isPresent()) {
             return claim;
         }
+        String currency = Stream.concat(
+                        Stream.of(claim.path("total"), claim.path("item")),
+                        responses.stream().filter(response -> charge.isEmpty()))
+                .flatMap(element -> element.findValuesAsText("currency").stream())
+                .findFirst()
+                .orElse("");
         ObjectNode copy = claim.deepCopy();
-        copy.putObject("total")
-                .put("currency", claim.path("item").findPath("currency").asText())
-                .put(
-                        "value",
-                        claim.path("item")
-                                .valueStream()
-                                .flatMap(item -> AdjudicationList.cents(item.path("net")).stream())
-                                .reduce(BigDecimal.ZERO, BigDecimal::add));
+        copy.putObject("total").put("currency", currency).put("value", charge.orElse(BigDecimal.ZERO));
         return copy;
     }
 

@@ -118,7 +118,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
 
     private static ObjectNode addAmounts(ObjectNode row, ClaimAccount account) {
         row.put("state", account.state().wire()).put("currency", account.currency());
-        row.set("charge", DecimalNode.valueOf(account.charge()));
+        account.charge().ifPresent(charge -> row.set("charge", DecimalNode.valueOf(charge)));
         row.set("paid", DecimalNode.valueOf(account.paid()));
         row.set("writtenOff", DecimalNode.valueOf(account.writtenOff()));
         row.set("patientShare", DecimalNode.valueOf(account.patientShare()));
