@@ -19,9 +19,14 @@ import java.util.Map;
  * The claims of one card, with their responses and payments.
  *
  * @param entries the claims that the caller may read, by their id on the card
+ * @param replacements the id of each replaced claim, mapped to the id of its replacement
  * @param isComplete whether the caller may read all related entries that this organization has
  */
-public record CardClaims(Map<String, CurrentResourceVersion> entries, ClaimIndex index, boolean isComplete) {
+public record CardClaims(
+        Map<String, CurrentResourceVersion> entries,
+        ClaimIndex index,
+        Map<String, String> replacements,
+        boolean isComplete) {
     /** Loads the committed entries that the caller may read. */
     public static CardClaims of(ResourceAccessPolicy access, CardId card) {
         ResourceRepository resources = new ResourceRepository(access.session());
@@ -31,20 +36,16 @@ public record CardClaims(Map<String, CurrentResourceVersion> entries, ClaimIndex
                 .toList();
         Map<String, CurrentResourceVersion> claims = new HashMap<>();
         List<JsonNode> trees = new ArrayList<>();
-        List<byte[]> bodies = new ArrayList<>();
         stored.stream().filter(access::allows).forEach(entry -> {
             byte[] body = resources.content(entry).body().array();
             FhirJsonCodec.tryRead(body).ifPresent(trees::add);
             if (entry.type().equals("Claim")) {
                 claims.put(entry.id(), entry);
-                bodies.add(body);
             }
         });
+        Map<String, String> replacements = ClaimReplacementFinder.findAmong(trees);
         return new CardClaims(
-                claims,
-                new ClaimIndex(
-                        trees, ClaimReplacementFinder.findAll(bodies.stream()).keySet()),
-                trees.size() == stored.size());
+                claims, new ClaimIndex(trees, replacements.keySet()), replacements, trees.size() == stored.size());
     }
 
     /** Returns the state of each claim by its id. Returns no states if hidden entries could make them wrong. */

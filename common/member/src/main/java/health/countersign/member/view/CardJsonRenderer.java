@@ -23,7 +23,6 @@ import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.ResourceSectionTable;
-import health.countersign.rules.rule.ClaimReplacementFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
@@ -177,17 +176,16 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
 
     /** Returns the fields that describe the life cycle of each claim, by the claim's id. */
     private Map<String, ObjectNode> claimFields(ResourceAccessPolicy access, CardId card, List<EntryVersion> entries) {
-        List<EntryVersion> claims =
-                entries.stream().filter(entry -> entry.type().equals(CLAIM)).toList();
         Map<String, ObjectNode> fields = new HashMap<>();
-        if (!claims.isEmpty()
-                && self.reads(Section.INSURANCE)
-                && ClaimIndex.TYPES.stream().allMatch(type -> access.allows(type, card))) {
-            CardClaims.of(access, card)
-                    .states()
+        if (entries.stream().noneMatch(entry -> entry.type().equals(CLAIM))) {
+            return fields;
+        }
+        CardClaims claims = CardClaims.of(access, card);
+        if (self.reads(Section.INSURANCE) && ClaimIndex.TYPES.stream().allMatch(type -> access.allows(type, card))) {
+            claims.states()
                     .forEach((id, state) -> fields.put(id, JSON.objectNode().put("claimState", state.wire())));
         }
-        ClaimReplacementFinder.findAll(claims.stream().map(entry -> entry.body().array()))
+        claims.replacements()
                 .forEach((id, later) ->
                         fields.computeIfAbsent(id, first -> JSON.objectNode()).put("replacedBy", CLAIM + "/" + later));
         return fields;

@@ -9,6 +9,7 @@ import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.resource.FhirJsonCodec;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +48,15 @@ public final class ClaimReplacementFinder {
      * @return a map from the id of each replaced claim to the id of its replacement
      */
     public static Map<String, String> findAll(Stream<byte[]> bodies) {
-        List<JsonNode> claims =
-                bodies.flatMap(body -> FhirJsonCodec.tryRead(body).stream()).toList();
+        return findAmong(
+                bodies.flatMap(body -> FhirJsonCodec.tryRead(body).stream()).toList());
+    }
+
+    /** Returns the same map as {@link #findAll} for parsed resources. Resources other than claims are ignored. */
+    public static Map<String, String> findAmong(Collection<JsonNode> resources) {
+        List<JsonNode> claims = resources.stream()
+                .filter(resource -> resource.path("resourceType").asText().equals(CLAIM))
+                .toList();
         Map<String, String> replaced = new HashMap<>();
         claims.stream()
                 .filter(claim -> priors(claim).findAny().isPresent())
