@@ -198,27 +198,37 @@ public final class InMemoryConsortium implements AutoCloseable {
     }
 
     private MemberNode build(OrganizationId id) throws Exception {
-        RuleSettings settings = RuleSettings.defaults();
-        RuleSet rules = RuleSet.of(settings, SharedRuleCatalog.all(settings));
         LocalMember self = new LocalMember(id, founding.keys(id).ring(), foundingResult.consortium(), ED25519);
         ParsedEntryCache resources = new ParsedEntryCache();
         MemberNode node = new MemberNode(
                 self,
                 Database.open(stores.apply(id)),
-                new ProposalSigner(
-                        self,
-                        resources,
-                        new SecurityLabelPolicy(rules, PrivacyMode.STRICT),
-                        InstantSource.fixed(NOW),
-                        () -> Instant.EPOCH),
+                signer(self, resources, PrivacyMode.STRICT),
                 new Reviewer(
                         self,
-                        rules,
+                        rules(),
                         resources,
                         new StaleProposalExpiryPolicy(Duration.ZERO),
                         InstantSource.fixed(NOW)));
         nodes.put(id.value(), node);
         return node;
+    }
+
+    /** Switches an organization from the default, strict privacy mode to the legacy mode. */
+    public void useLegacyPrivacy(String organization) {
+        MemberNode node = member(organization);
+        ProposalSigner signer = signer(node.self(), new ParsedEntryCache(), PrivacyMode.LEGACY);
+        nodes.put(organization, new MemberNode(node.self(), node.database(), signer, node.reviewer()));
+    }
+
+    private static ProposalSigner signer(LocalMember self, ParsedEntryCache resources, PrivacyMode mode) {
+        return new ProposalSigner(
+                self, resources, new SecurityLabelPolicy(rules(), mode), InstantSource.fixed(NOW), () -> Instant.EPOCH);
+    }
+
+    private static RuleSet rules() {
+        RuleSettings settings = RuleSettings.defaults();
+        return RuleSet.of(settings, SharedRuleCatalog.all(settings));
     }
 
     /** Creates a medical organization that has keys and an empty read model, but is not a member yet. */

@@ -5,37 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
-import health.countersign.domain.Organization;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.RestrictedAudience;
-import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
-import health.countersign.member.keyrecovery.KeyExchangeFixture;
-import health.countersign.rules.resource.MemberReferenceResolver;
 import health.countersign.store.ChangeContentEraser;
 import health.countersign.store.content.Content;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests who reads and writes claims in a consortium with two insurers. */
-class ClaimAccessTest extends RestrictionTestBase {
-    private static final String OFFICE = "billing-office";
-    private static final String SECOND = "second-insurer";
+class ClaimAccessTest extends ClaimTestBase {
     private static final String DRAFT = "'status':'draft'";
-
-    @BeforeEach
-    void addSecondInsurer() throws Exception {
-        Organization keys = consortium.newcomer(SECOND);
-        Organization second = new Organization(keys.id(), SECOND, Set.of(Role.INSURANCE), keys.keys());
-        consortium.amend(members -> Stream.concat(members, Stream.of(second)));
-    }
 
     @Test
     void neitherInsurerReadsTheOthersClaimsResponsesOrPayments() {
@@ -61,9 +44,7 @@ class ClaimAccessTest extends RestrictionTestBase {
         open(A, B, OFFICE, INSURER);
         ProposalSubmitted claim = write(OFFICE, entry("Claim", "c1", "'status':'active'"));
         write(A, handover(A, true, A, B, CLINIC, OFFICE, INSURER, SECOND));
-        KeyExchangeFixture.exchange(Stream.of(A, B, CLINIC, OFFICE, INSURER, SECOND)
-                .map(this::member)
-                .toList());
+        exchangeKeys();
         ProposalSubmitted voided = write(OFFICE, entry("Claim", "c1", "'status':'cancelled'"));
 
         assertThat(List.of(claim, voided))
@@ -98,19 +79,8 @@ class ClaimAccessTest extends RestrictionTestBase {
     void reviewerRefusesAClaimThatIsWithheldFromProviders() {
         open(A, B, OFFICE, INSURER, SECOND);
         ProposalSubmitted honest = member(OFFICE).sign(update(OFFICE, claim("c1", INSURER)));
-        RestrictedAudience audience = honest.proposal().header().audience().orElseThrow();
-        Map<String, Object> narrow = Map.of(
-                "level",
-                "N",
-                "members",
-                List.of(OFFICE, INSURER),
-                "key",
-                audience.key().hex(),
-                "index",
-                audience.index().hex());
 
-        assertThat(refusal(B, member(OFFICE).resign(honest, Map.of("audience", narrow))))
-                .containsExactly("audience-unfit");
+        assertThat(refusal(B, withAudience(OFFICE, honest, OFFICE, INSURER))).containsExactly("audience-unfit");
     }
 
     @Test
@@ -135,29 +105,39 @@ class ClaimAccessTest extends RestrictionTestBase {
         assertRejected(A, update(A, entry("Coverage", "plan", DRAFT)), "forbidden");
     }
 
+    @Test
+    void reviewerRefusesEntriesBeyondTheAuthorsRole() {
+        open(A, B, OFFICE, INSURER);
+        write(OFFICE, claim("c1", INSURER));
+        write(INSURER, entry("Coverage", "plan", "'status':'active'"));
+
+        ProposalSubmitted claim = member(OFFICE).sign(update(OFFICE, claim("c2", INSURER)));
+        ProposalSubmitted confirmed =
+                member(INSURER).sign(update(INSURER, entry("Coverage", "b", "'status':'active'")));
+        ProposalSubmitted foreign = member(INSURER).sign(update(INSURER, entry("Coverage", "plan", DRAFT)));
+
+        assertThat(refusal(B, asAuthor(INSURER, claim))).containsExactly("role-exceeded");
+        assertThat(refusal(B, asAuthor(A, confirmed))).containsExactly("role-exceeded");
+        assertThat(refusal(B, asAuthor(A, foreign))).containsExactly("role-exceeded");
+    }
+
+    /** Returns a change as an author that skips its own checks would sign it. */
+    private ProposalSubmitted asAuthor(String author, ProposalSubmitted honest) {
+        Header header = honest.proposal().header();
+        member(author).receive(honest);
+        Map<String, Object> tree = header.tree();
+        tree.put("author", author);
+        Optional<Bytes> key = member(author)
+                .read(session ->
+                        new RestrictedChangeTable(session).key(honest.proposal().id()));
+        return forge(author, honest, Header.of(tree), key);
+    }
+
     private void erase(ProposalSubmitted template, Section section) {
         Map<String, Object> tree = template.proposal().header().tree();
         tree.remove("audience");
         tree.putAll(Map.of("v", 2L, "section", section.wire(), "erasure", Map.of("card", false, "others", List.of())));
         Proposal erasure = new Proposal(Header.of(tree), template.proposal().signature());
         member(A).run(session -> new ChangeContentEraser(session).erase(erasure));
-    }
-
-    private static Content.Entry claim(String id, String payer) {
-        return entry(
-                "Claim",
-                id,
-                "'insurer':{'identifier':{'system':'%s','value':'%s'}}"
-                        .formatted(MemberReferenceResolver.SYSTEM, payer));
-    }
-
-    private static Content.Entry aboutClaim(String type) {
-        return entry(type, "r1", "'request':{'reference':'Claim/c1'}");
-    }
-
-    private static Content.Entry entry(String type, String id, String fields) {
-        String subject = type.equals("Coverage") ? "beneficiary" : "patient";
-        return InMemoryConsortium.entry(
-                type, id, (fields + ",'" + subject + "':{'reference':'Patient/p1'}").replace('\'', '"'));
     }
 }

@@ -211,17 +211,7 @@ class RestrictedChangeTest extends RestrictionTestBase {
         open(A, B, CLINIC);
         write(A, observation("o1", "final"));
         ProposalSubmitted honest = member(A).sign(update(A, NOTE));
-        RestrictedAudience audience = honest.proposal().header().audience().orElseThrow();
-        Map<String, Object> wider = Map.of(
-                "level",
-                "R",
-                "members",
-                List.of(CLINIC, A),
-                "key",
-                audience.key().hex(),
-                "index",
-                audience.index().hex());
-        ProposalSubmitted widened = member(A).resign(honest, Map.of("audience", wider));
+        ProposalSubmitted widened = withAudience(A, honest, CLINIC, A);
 
         assertThat(refusal(B, widened)).containsExactly("consent-missing");
         assertThat(ProposalIntegrityProbe.violation(member(B).self(), widened)).contains("wraps-other");

@@ -15,6 +15,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.member.InMemoryConsortium;
@@ -139,6 +140,17 @@ abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
                                     key, change.proposal().header(), change.ciphertext())
                             .isPresent());
         });
+    }
+
+    /** Signs a restricted change again with other members in its audience, as a dishonest author could. */
+    ProposalSubmitted withAudience(String author, ProposalSubmitted honest, String... members) {
+        RestrictedAudience audience = honest.proposal().header().audience().orElseThrow();
+        Map<String, Object> forged = Map.of(
+                "level", audience.level().code(),
+                "members", List.of(members),
+                "key", audience.key().hex(),
+                "index", audience.index().hex());
+        return member(author).resign(honest, Map.of("audience", forged));
     }
 
     /** Encrypts and signs the content of a change under another header, as a dishonest author could. */

@@ -1,0 +1,67 @@
+package health.countersign.member.restriction;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Organization;
+import health.countersign.domain.Role;
+import health.countersign.member.InMemoryConsortium;
+import health.countersign.member.keyrecovery.KeyExchangeFixture;
+import health.countersign.member.link.SamePatientDecisionPlanner;
+import health.countersign.rules.resource.MemberReferenceResolver;
+import health.countersign.store.content.Content;
+import health.countersign.store.entry.SamePatientDecision;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Base class for tests of claims in a consortium with two insurers. */
+abstract class ClaimTestBase extends RestrictionTestBase {
+    static final String OFFICE = "billing-office";
+    static final String SECOND = "second-insurer";
+
+    @BeforeEach
+    final void addSecondInsurer() throws Exception {
+        Organization keys = consortium.newcomer(SECOND);
+        Organization second = new Organization(keys.id(), SECOND, Set.of(Role.INSURANCE), keys.keys());
+        consortium.amend(members -> Stream.concat(members, Stream.of(second)));
+    }
+
+    /** Creates another card of the patient, links it to the current card, and makes it the current card. */
+    void openLinked(String... parties) {
+        CardId first = card;
+        open(parties);
+        member(B)
+                .read(session -> new SamePatientDecisionPlanner(member(B).self(), session)
+                        .decide(first, card, SamePatientDecision.SAME))
+                .forEach(change -> consortium.write(B, change));
+    }
+
+    @Override
+    void exchangeKeys() {
+        KeyExchangeFixture.exchange(Stream.of(A, B, CLINIC, OFFICE, INSURER, SECOND)
+                .map(this::member)
+                .toList());
+    }
+
+    static Content.Entry claim(String id, String payer) {
+        return entry("Claim", id, insurer(payer));
+    }
+
+    /** Returns the field of a Claim that names a member as its payer. */
+    static String insurer(String member) {
+        return "'insurer':{'identifier':{'system':'%s','value':'%s'}}"
+                .formatted(MemberReferenceResolver.SYSTEM, member);
+    }
+
+    static Content.Entry aboutClaim(String type) {
+        return entry(type, "r1", "'request':{'reference':'Claim/c1'}");
+    }
+
+    /** Returns an entry of the Patient {@code p1}. The fields use single quotes in place of double quotes. */
+    static Content.Entry entry(String type, String id, String... fields) {
+        String subject = type.equals("Coverage") ? "beneficiary" : "patient";
+        return InMemoryConsortium.entry(
+                type,
+                id,
+                (String.join(",", fields) + ",'" + subject + "':{'reference':'Patient/p1'}").replace('\'', '"'));
+    }
+}
