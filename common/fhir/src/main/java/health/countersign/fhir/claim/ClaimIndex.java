@@ -65,11 +65,6 @@ public final class ClaimIndex {
         return List.copyOf(responses.getOrDefault(id(claim), List.of()));
     }
 
-    /** Returns the claims to which a response or a payment refers. */
-    public Stream<JsonNode> claimsOf(JsonNode resource) {
-        return parts(resource).flatMap(part -> claimOf(part).stream());
-    }
-
     /** Returns the state and the amounts of a claim. Returns empty for a draft and for a preauthorization. */
     public Optional<ClaimAccount> account(JsonNode claim) {
         boolean isBill = claim.path("use").asText("claim").equals("claim")
@@ -118,7 +113,8 @@ public final class ClaimIndex {
                         || number.system().startsWith(X12Extension.BASE + "claim/"));
     }
 
-    private static Stream<JsonNode> parts(JsonNode resource) {
+    /** Returns the details of a PaymentReconciliation, each of which can pay another claim, or else the resource. */
+    public static Stream<JsonNode> parts(JsonNode resource) {
         return resource.has("detail") ? resource.path("detail").valueStream() : Stream.of(resource);
     }
 

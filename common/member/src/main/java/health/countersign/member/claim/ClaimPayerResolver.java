@@ -51,6 +51,19 @@ public record ClaimPayerResolver(Epoch epoch, SqlSession session, CardId card) {
                 .or(() -> ofCoverage(Payer.focalInsurance(request).path("coverage"), request.path("insurer")));
     }
 
+    /** Returns the member id that a request states as its insurer, if the consortium has no such member. */
+    public Optional<String> findUnknownMember(JsonNode request) {
+        JsonNode insurer = request.path("insurer");
+        Optional<String> identified = Optional.of(insurer.path("identifier"))
+                .filter(identifier -> MemberReferenceResolver.isMemberSystem(
+                        identifier.path("system").asText()))
+                .map(identifier -> identifier.path("value").asText());
+        return Stream.concat(identified.stream(), X12Extension.MEMBER.text(insurer).stream())
+                .filter(id -> epoch.members().stream()
+                        .noneMatch(member -> member.value().equals(id)))
+                .findFirst();
+    }
+
     private Optional<OrganizationId> named(JsonNode reference) {
         Optional<String> mapped = X12Extension.MEMBER.text(reference);
         return MemberReferenceResolver.of(reference, epoch.document(), epoch.features())

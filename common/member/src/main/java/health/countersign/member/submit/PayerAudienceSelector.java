@@ -10,13 +10,18 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.Identifier;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.claim.ClaimPayerResolver;
 import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.CardEntry;
+import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.MemberReferenceResolver;
+import health.countersign.rules.rule.ClaimReplacementFinder;
+import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.entry.LinkedCardFinder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +32,15 @@ import java.util.stream.Stream;
 
 /** Selects the readers of a submitted claim, claim response or payment in a consortium with several insurers. */
 record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, PrivacyMode mode) {
+    /** The types that can be paid but have no payer. All insurers read them, and therefore also their payments. */
+    private static final List<String> SHARED_BILL_TYPES = List.of("Invoice", "Account", "ChargeItem");
+
     /**
      * Returns the audience of the change, or empty if all readers of its section get it.
      *
      * @param readers the organizations that read the card by consent
-     * @throws ProblemException if the payer is not a party, and in strict mode if the change cannot be limited to one
-     * payer
+     * @throws ProblemException if the payer is not a member or not a party, and in strict mode if the change cannot be
+     *     limited to one payer
      */
     Optional<List<Organization>> select(Parties parties, List<OrganizationId> readers) {
         PayerAudience audience = new PayerAudience(epoch);
@@ -44,12 +52,7 @@ record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, 
                 .flatMap(resource -> payers(resource, parties))
                 .distinct()
                 .toList();
-        if (payers.size() > 1) {
-            rejectIfStrict(
-                    "payers-mixed",
-                    "The entries concern different insurers. Submit a separate change for each insurer.");
-        }
-        if (payers.size() != 1) {
+        if (!isForOnePayer(payers)) {
             return Optional.empty();
         }
         List<OrganizationId> members =
@@ -68,6 +71,25 @@ record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, 
                 .toList());
     }
 
+    private boolean isForOnePayer(List<Set<OrganizationId>> payers) {
+        if (payers.size() > 1) {
+            rejectIfStrict(
+                    "payers-mixed",
+                    "The entries concern different insurers. Submit a separate change for each insurer.");
+            return false;
+        }
+        boolean hasCoverage = context.submission().entries().stream()
+                .anyMatch(entry -> entry.type().equals("Coverage"));
+        if (hasCoverage && !payers.isEmpty()) {
+            rejectIfStrict(
+                    "payers-mixed",
+                    "All insurers must be able to read a Coverage, but other entries of this change concern only one"
+                            + " insurer. Submit the Coverage as a separate change.");
+            return false;
+        }
+        return !payers.isEmpty();
+    }
+
     /** Returns the insurers of each claim that a resource concerns. A claim that no member pays has an empty set. */
     private Stream<Set<OrganizationId>> payers(JsonNode resource, Parties parties) {
         String type = resource.path("resourceType").asText();
@@ -80,6 +102,21 @@ record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, 
         if (ClaimPayerResolver.REQUEST_TYPES.contains(type)) {
             return ofRequest(resource, parties).stream();
         }
+        ClaimIndex index = indexClaims();
+        // A detail that refers to nothing, such as interest, belongs to the payer of the other details.
+        List<JsonNode> parts = ClaimIndex.parts(resource)
+                .filter(part -> Stream.of("request", "claim", "response").anyMatch(part::has))
+                .toList();
+        return (parts.isEmpty() ? Stream.of(resource) : parts.stream())
+                .flatMap(part -> index
+                        .claimOf(part)
+                        .map(claim -> ofRequest(claim, parties))
+                        .orElseGet(
+                                () -> paysSharedBill(part, index) ? Optional.empty() : withoutClaim(resource, parties))
+                        .stream());
+    }
+
+    private ClaimIndex indexClaims() {
         Map<String, JsonNode> known = new LinkedHashMap<>();
         Stream.concat(
                         ClaimIndex.TYPES.stream()
@@ -88,19 +125,60 @@ record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, 
                         context.submission().resources().stream())
                 .forEach(each ->
                         known.put(CardEntry.proposed(each, Section.BILLING).name(), each));
-        return new ClaimIndex(known.values(), Set.of())
-                .claimsOf(resource)
-                .flatMap(claim -> ofRequest(claim, parties).stream());
+        return new ClaimIndex(
+                known.values(), ClaimReplacementFinder.findAmong(known.values()).keySet());
+    }
+
+    private boolean paysSharedBill(JsonNode payment, ClaimIndex index) {
+        JsonNode request = payment.path("request");
+        if (index.claims().stream().anyMatch(claim -> Identifier.anyMatch(claim, request, Identifier::matches))) {
+            // An invoice often has the same number as its claims.
+            return false;
+        }
+        FhirReference target = FhirReference.of(request.path("reference").asText());
+        return Stream.concat(
+                        SHARED_BILL_TYPES.stream().flatMap(context.card()::entries),
+                        context.submission().resources().stream()
+                                .map(each -> CardEntry.proposed(each, Section.BILLING))
+                                .filter(entry -> SHARED_BILL_TYPES.contains(entry.type())))
+                .anyMatch(bill -> request.has("reference")
+                        ? target.refersTo(bill.type(), bill.id())
+                        : Identifier.anyMatch(bill.resource(), request, Identifier::matches));
+    }
+
+    /** Returns the insurers of a payment or a response whose claim is not on the card, or is ambiguous. */
+    private Optional<Set<OrganizationId>> withoutClaim(JsonNode resource, Parties parties) {
+        Optional<Header> stored = storedHeader(resource);
+        if (stored.isPresent()) {
+            return insurersInAudience(stored.get());
+        }
+        boolean isPayment =
+                ClaimIndex.PAYMENT_TYPES.contains(resource.path("resourceType").asText());
+        if (!isPayment && new PayerAudience(epoch).isInsurer(context.self().id())) {
+            return Optional.of(restrictedInsurers(List.of(context.self().id())));
+        }
+        // The claim may be on a linked card, whose insurer competes with the only insurer of this card.
+        List<OrganizationId> insurers = insurers(Stream.concat(
+                Stream.of(parties),
+                new LinkedCardFinder(context.session())
+                        .of(context.submission().card()).stream()
+                                .flatMap(linked -> context.self().visibleParties(context.session(), linked).stream())));
+        if (insurers.size() > 1) {
+            rejectIfStrict(
+                    "payer-unknown",
+                    CardEntry.proposed(resource, Section.BILLING).name()
+                            + " does not identify exactly one claim on this card, and the patient has several insurers "
+                            + insurers + ". Refer to the claim as 'Claim/id'.");
+        }
+        return Optional.of(restrictedInsurers(insurers));
     }
 
     private Optional<Set<OrganizationId>> ofRequest(JsonNode request, Parties parties) {
-        Optional<OrganizationId> named = new ClaimPayerResolver(
-                        epoch, context.session(), context.submission().card())
-                .of(request);
-        Optional<Header> stored = context.card()
-                .stored(FhirReference.of(
-                        CardEntry.proposed(request, Section.BILLING).name()))
-                .flatMap(entry -> RestrictedEntryAccess.findHeader(context.session(), entry.change()));
+        ClaimPayerResolver resolver = new ClaimPayerResolver(
+                epoch, context.session(), context.submission().card());
+        requireKnownMember(resolver, request);
+        Optional<OrganizationId> named = resolver.of(request);
+        Optional<Header> stored = storedHeader(request);
         if (named.isPresent()) {
             if (stored.isEmpty() && !epoch.isParty(parties, named.get())) {
                 throw problem(
@@ -110,11 +188,9 @@ record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, 
             return Optional.of(restrictedInsurers(List.of(named.get())));
         }
         if (stored.isPresent()) {
-            return stored.get().audience().map(audience -> restrictedInsurers(audience.members()));
+            return insurersInAudience(stored.get());
         }
-        List<OrganizationId> insurers = epoch.members(parties).stream()
-                .filter(new PayerAudience(epoch)::isInsurer)
-                .toList();
+        List<OrganizationId> insurers = insurers(Stream.of(parties));
         if (insurers.size() <= 1) {
             return Optional.of(restrictedInsurers(insurers));
         }
@@ -124,6 +200,40 @@ record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, 
                         + ". Name the payer in 'insurer.identifier', with the system " + MemberReferenceResolver.SYSTEM
                         + ", or refer to its Coverage.");
         return Optional.of(restrictedInsurers(insurers));
+    }
+
+    /** A stored claim may keep an unknown member id, so that it can be voided after its payer has left. */
+    private void requireKnownMember(ClaimPayerResolver resolver, JsonNode request) {
+        Optional<String> unknown = resolver.findUnknownMember(request);
+        if (unknown.isPresent()
+                && !unknown.equals(stored(request)
+                        .flatMap(entry -> resolver.findUnknownMember(FhirJsonCodec.read(entry.body()))))) {
+            throw problem(
+                    "payer-unknown",
+                    "The insurer '" + unknown.get() + "' is not a member of the consortium. Correct the member id in"
+                            + " 'insurer.identifier', or for an X12 claim in the gateway's setting 'x12.payers'.");
+        }
+    }
+
+    private Optional<EntryVersion> stored(JsonNode resource) {
+        return context.card()
+                .stored(FhirReference.of(
+                        CardEntry.proposed(resource, Section.BILLING).name()));
+    }
+
+    private Optional<Header> storedHeader(JsonNode resource) {
+        return stored(resource).flatMap(entry -> RestrictedEntryAccess.findHeader(context.session(), entry.change()));
+    }
+
+    private Optional<Set<OrganizationId>> insurersInAudience(Header header) {
+        return header.audience().map(audience -> restrictedInsurers(audience.members()));
+    }
+
+    private List<OrganizationId> insurers(Stream<Parties> cards) {
+        return cards.flatMap(parties -> epoch.members(parties).stream())
+                .filter(new PayerAudience(epoch)::isInsurer)
+                .distinct()
+                .toList();
     }
 
     private Set<OrganizationId> restrictedInsurers(List<OrganizationId> members) {
