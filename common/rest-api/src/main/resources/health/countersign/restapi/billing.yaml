@@ -21,7 +21,7 @@ Receivables:
           author: {$ref: "#/components/schemas/OrganizationId"}
           date: {type: string, format: date}
           age: {type: integer, description: The number of days since `date`.}
-          incomplete: {type: boolean, description: Whether missing or hidden entries could make this row wrong.}
+          incomplete: {type: boolean, description: "Whether missing, hidden or erased entries could make this row wrong."}
           claim: {type: string, example: Claim/17}
           payer: {type: string}
           payerMember: {type: string, description: The member that adjudicates the claim. It is empty if unknown.}
@@ -60,6 +60,6 @@ UnbilledVisits:
           author: {$ref: "#/components/schemas/OrganizationId"}
           date: {type: string, format: date}
           age: {type: integer, description: The number of days since `date`.}
-          incomplete: {type: boolean, description: Whether missing or hidden entries could make this row wrong.}
+          incomplete: {type: boolean, description: "Whether missing, hidden or erased entries could make this row wrong."}
           encounter: {type: string, example: Encounter/17}
           class: {type: string, example: AMB}

@@ -28,6 +28,7 @@ public final class ClaimIndex {
     private final Map<String, JsonNode> responsesById = new HashMap<>();
     private final Map<String, List<JsonNode>> responses = new HashMap<>();
     private final Map<String, List<JsonNode>> payments = new HashMap<>();
+    private final List<JsonNode> unresolved = new ArrayList<>();
     private final Set<String> replaced;
 
     /**
@@ -47,13 +48,23 @@ public final class ClaimIndex {
                         response -> response.path("created").asText()))
                 .forEach(response -> {
                     responsesById.put(id(response), response);
-                    claimOf(response).ifPresent(claim -> add(responses, id(claim), response));
+                    assign(responses, response);
                 });
         ofTypes(resources, PAYMENT_TYPES)
                 .filter(payment -> !ClaimState.isWithdrawn(payment)
                         && !payment.path("status").asText().equals("draft"))
                 .flatMap(ClaimIndex::parts)
-                .forEach(payment -> claimOf(payment).ifPresent(claim -> add(payments, id(claim), payment)));
+                .forEach(payment -> assign(payments, payment));
+    }
+
+    private void assign(Map<String, List<JsonNode>> byClaim, JsonNode part) {
+        claimOf(part)
+                .ifPresentOrElse(claim -> add(byClaim, id(claim), part), () -> unresolved.add(claimReference(part)));
+    }
+
+    /** Returns the FHIR References of the responses and payments whose claim is not in this index. */
+    public List<JsonNode> unresolvedReferences() {
+        return List.copyOf(unresolved);
     }
 
     public List<JsonNode> claims() {
@@ -90,7 +101,7 @@ public final class ClaimIndex {
 
     /** If several claims have the referenced identifier, exactly one of them must still be open. */
     private Optional<JsonNode> find(JsonNode part) {
-        JsonNode reference = part.path(part.has("request") ? "request" : "claim");
+        JsonNode reference = claimReference(part);
         if (reference.has("reference")) {
             FhirReference target =
                     FhirReference.of(reference.path("reference").asText().replaceFirst("^.*/Claim/", "Claim/"));
@@ -104,6 +115,10 @@ public final class ClaimIndex {
                 .filter(claim -> found.size() == 1 || !initialState(claim).isClosed())
                 .toList();
         return open.size() == 1 ? Optional.of(open.get(0)) : Optional.empty();
+    }
+
+    private static JsonNode claimReference(JsonNode part) {
+        return part.path(part.has("request") ? "request" : "claim");
     }
 
     /** Returns the identifiers of a claim, without the X12 numbers of the file in which it arrived. */

@@ -7,14 +7,17 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
 import health.countersign.fhir.claim.ClaimAccount;
 import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.fhir.claim.Payer;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
+import health.countersign.fhir.value.Identifier;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.LinkedCardFinder;
@@ -63,6 +66,11 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
     /** Returns the claims of a card that are on a list. An insurer gets no claims of other insurers. */
     public List<ObjectNode> receivables(CardId card, ReceivableList list, int dueDays) {
         CardClaims claims = CardClaims.of(access, card);
+        if (claims.entries().isEmpty()) {
+            return List.of();
+        }
+        boolean isComplete = claims.isComplete() && !lacksEntries(card);
+        List<JsonNode> elsewhere = unresolvedOnLinkedCards(card);
         List<ObjectNode> rows = new ArrayList<>();
         for (JsonNode claim : claims.index().claims()) {
             CurrentResourceVersion entry = claims.entries().get(claim.path("id").asText());
@@ -72,7 +80,9 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                     .account(claim)
                     .filter(account -> list.includes(account, isPastDue) && !isForOtherInsurer(card, claim))
                     .ifPresent(account -> {
-                        ObjectNode row = row(entry, claim, date, claims.isComplete())
+                        boolean isReferencedElsewhere =
+                                elsewhere.stream().anyMatch(reference -> refersTo(reference, entry, claim));
+                        ObjectNode row = row(entry, claim, date, isComplete && !isReferencedElsewhere)
                                 .put("claim", "Claim/" + entry.name())
                                 .put("payer", payer(card, claim))
                                 .put("payerMember", payerMember(card, claim));
@@ -84,6 +94,22 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                     });
         }
         return rows;
+    }
+
+    /** Returns the references of the responses and payments on linked cards that no account includes. */
+    private List<JsonNode> unresolvedOnLinkedCards(CardId card) {
+        return new LinkedCardFinder(access.session())
+                .of(card).stream()
+                        .filter(linked -> !linked.equals(card))
+                        .flatMap(linked -> CardClaims.of(access, linked).index().unresolvedReferences().stream())
+                        .toList();
+    }
+
+    private static boolean refersTo(JsonNode reference, CurrentResourceVersion entry, JsonNode claim) {
+        FhirReference target = FhirReference.of(reference.path("reference").asText());
+        return target.refersTo("Claim", entry.globalId())
+                || target.refersTo("Claim", entry.name())
+                || Identifier.anyMatch(claim, reference, Identifier::matches);
     }
 
     private boolean isForOtherInsurer(CardId card, JsonNode claim) {
@@ -140,7 +166,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
         boolean isComplete = true;
         for (CardId linked : new LinkedCardFinder(resources).of(card)) {
             CardClaims claims = CardClaims.of(access, linked);
-            isComplete &= claims.isComplete();
+            isComplete &= claims.isComplete() && !lacksEntries(linked);
             billedVisits(claims.index())
                     .filter(visit -> linked.equals(card) || visit.mayReferToAnotherCard())
                     .forEach(visit -> billed.add(visit.id()));
@@ -177,9 +203,6 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
     private ObjectNode row(CurrentResourceVersion entry, JsonNode resource, LocalDate date, boolean isComplete) {
         SqlSession session = access.session();
         CardId card = entry.card();
-        boolean lacksChanges = !new MissingContentTable(session).of(card).isEmpty()
-                || new PartialCardTable(session)
-                        .of(card).stream().anyMatch(cause -> cause != PartialCardTable.Cause.READER_ONLY);
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("card", card.value())
@@ -190,7 +213,19 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                         new ResourceRepository(session).content(entry).author().value())
                 .put("date", date.toString())
                 .put("age", ChronoUnit.DAYS.between(date, today))
-                .put("incomplete", !isComplete || lacksChanges);
+                .put("incomplete", !isComplete);
+    }
+
+    /** Returns whether this organization has not received some entries of a card, or billing data has been erased. */
+    private boolean lacksEntries(CardId card) {
+        SqlSession session = access.session();
+        return !new MissingContentTable(session).of(card).isEmpty()
+                || new PartialCardTable(session)
+                        .of(card).stream().anyMatch(cause -> cause != PartialCardTable.Cause.READER_ONLY)
+                || new ErasureTable(session)
+                        .of(card).stream()
+                                .map(ErasureTable.LatestErasure::section)
+                                .anyMatch(section -> section == Section.BILLING || section == Section.INSURANCE);
     }
 
     private String patientName(CardId card) {

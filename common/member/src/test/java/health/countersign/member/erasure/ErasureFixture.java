@@ -7,15 +7,20 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 
 /** Erases data in an {@link InMemoryConsortium} as if every organization that holds the data had approved. */
-final class ErasureFixture {
+public final class ErasureFixture {
     private ErasureFixture() {}
 
     /**
      * Erases a section of a card, with hospital-a as the author of the erasure. Pass {@link Section#IDENTITY} to erase
      * the whole card.
      */
-    static void erase(InMemoryConsortium consortium, CardId card, Section section) {
-        MemberNode author = consortium.member("hospital-a");
+    public static void erase(InMemoryConsortium consortium, CardId card, Section section) {
+        erase(consortium, "hospital-a", card, section);
+    }
+
+    /** Erases a section of a card, with one of the section's writers as the author of the erasure. */
+    public static void erase(InMemoryConsortium consortium, String writer, CardId card, Section section) {
+        MemberNode author = consortium.member(writer);
         ProposalSubmitted erasure =
                 MemberNode.decode(author.write(session -> new ErasureProposalAndResponseSigner(author.self(), session)
                         .propose(card, section, InMemoryConsortium.NOW)));

@@ -1,0 +1,187 @@
+package health.countersign.member.restriction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Section;
+import health.countersign.member.InMemoryConsortium;
+import health.countersign.member.claim.BillingReport;
+import health.countersign.member.claim.ReceivableList;
+import health.countersign.member.erasure.ErasureFixture;
+import health.countersign.store.content.Content;
+import health.countersign.store.entry.ResourceRepository;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Tests what the reports on receivables and unbilled visits show to each organization. */
+class BillingReportTest extends ClaimTestBase {
+    private static final String TOTAL = "'total':{'value':100,'currency':'USD'}";
+    private static final Content.Entry VISIT =
+            entry("Encounter", "v1", "'status':'finished'", "'subject':{'reference':'Patient/p1'}");
+    private static final Content.Entry PAID = entry(
+            "ClaimResponse",
+            "r1",
+            "'status':'active','outcome':'complete','request':{'reference':'Claim/c1'}",
+            "'payment':{'amount':{'value':100,'currency':'USD'}}");
+
+    @Test
+    void eachInsurerGetsOnlyItsOwnClaims() {
+        open(A, B, OFFICE, INSURER, SECOND);
+        write(OFFICE, bill("c1", INSURER));
+        write(INSURER, PAID);
+        write(OFFICE, bill("c2", SECOND));
+
+        assertThat(receivables(OFFICE, card)).containsExactly("c1 paid", "c2 submitted");
+        assertThat(receivables(INSURER, card)).containsExactly("c1 paid");
+        assertThat(receivables(SECOND, card)).containsExactly("c2 submitted");
+    }
+
+    @Test
+    void insurerDoesNotGetAnotherPayersClaimThatItCanReadInLegacyMode() {
+        open(A, B, OFFICE, INSURER, SECOND);
+        consortium.useLegacyPrivacy(OFFICE);
+        write(OFFICE, InMemoryConsortium.change(card, bill("c1", INSURER), bill("c2", SECOND)));
+
+        assertThat(member(SECOND).names(card)).contains("Claim/c1");
+        assertThat(receivables(SECOND, card)).containsExactly("c2 submitted");
+    }
+
+    @Test
+    void readerByConsentGetsNoWrongStateWhileItLacksKeys() {
+        open(A, B, OFFICE, INSURER);
+        write(OFFICE, bill("c1", INSURER));
+        write(INSURER, PAID);
+        write(A, InMemoryConsortium.consent("active", CLINIC));
+        write(OFFICE, bill("c1", INSURER));
+
+        assertThat(receivables(CLINIC, card)).containsExactly("c1 submitted incomplete");
+        exchangeKeys();
+        assertThat(receivables(CLINIC, card)).containsExactly("c1 paid");
+    }
+
+    @Test
+    void claimOnALinkedCardIsListedOnceAndBillsTheVisit() {
+        CardId first = billVisitOnALinkedCard();
+        write(INSURER, PAID);
+
+        assertThat(unbilledVisits(first)).isEmpty();
+        assertThat(receivables(OFFICE, first)).isEmpty();
+        assertThat(receivables(OFFICE, card)).containsExactly("c1 paid");
+        assertThat(receivables(SECOND, card)).isEmpty();
+    }
+
+    @Test
+    void claimIsIncompleteIfItsResponseIsOnALinkedCard() {
+        open(A, B, OFFICE, INSURER);
+        CardId first = card;
+        List.of("c1", "c2", "c3").forEach(id -> commitWithoutCitations(bill(id, INSURER)));
+        String second = member(A)
+                .read(session -> new ResourceRepository(session)
+                        .ofCard(first, "Claim").stream()
+                                .filter(claim -> claim.id().equals("c2"))
+                                .findFirst()
+                                .orElseThrow()
+                                .globalId());
+        openLinked(A, B, OFFICE, INSURER);
+        write(INSURER, entry("ClaimResponse", "r1", "'request':{'identifier':{'value':'c1'}}"));
+        Content.Entry byId = entry("ClaimResponse", "r2", "'request':{'reference':'Claim/%s'}".formatted(second));
+        ProposalSubmitted response = member(INSURER).signUnresolved(update(INSURER, byId));
+        consortium.deliver(response);
+        consortium.commit(response);
+
+        assertThat(receivables(OFFICE, first))
+                .containsExactly("c1 submitted incomplete", "c2 submitted incomplete", "c3 submitted");
+    }
+
+    @Test
+    void visitIsIncompleteAfterTheClaimsOfALinkedCardAreErased() {
+        CardId first = billVisitOnALinkedCard();
+        ErasureFixture.erase(consortium, OFFICE, card, Section.BILLING);
+
+        assertThat(unbilledVisits(first)).containsExactly("Encounter/v1 incomplete");
+    }
+
+    @Test
+    void rowsAreIncompleteAfterClaimsOrResponsesAreErased() {
+        open(A, B, OFFICE, INSURER);
+        write(A, VISIT);
+        commitWithoutCitations(bill("c1", INSURER, "Encounter/v1"));
+        write(INSURER, PAID);
+        assertThat(unbilledVisits(card)).isEmpty();
+
+        ErasureFixture.erase(consortium, INSURER, card, Section.INSURANCE);
+        assertThat(receivables(OFFICE, card)).containsExactly("c1 submitted incomplete");
+        ErasureFixture.erase(consortium, OFFICE, card, Section.BILLING);
+        assertThat(unbilledVisits(card)).containsExactly("Encounter/v1 incomplete");
+    }
+
+    @Test
+    void erasingMedicalEntriesDoesNotAffectReceivables() {
+        open(A, B, OFFICE, INSURER);
+        write(A, VISIT);
+        write(OFFICE, bill("c1", INSURER));
+        ErasureFixture.erase(consortium, card, Section.MEDICAL);
+
+        assertThat(receivables(OFFICE, card)).containsExactly("c1 submitted");
+    }
+
+    /** Returns the card of the visit. The claim is on the current card. */
+    private CardId billVisitOnALinkedCard() {
+        open(A, B, OFFICE, INSURER);
+        CardId first = card;
+        write(A, VISIT);
+        assertThat(unbilledVisits(first)).containsExactly("Encounter/v1");
+        String visit = member(A)
+                .read(session -> new ResourceRepository(session)
+                        .ofCard(first, "Encounter")
+                        .get(0)
+                        .globalId());
+        openLinked(A, B, OFFICE, INSURER, SECOND);
+        commitWithoutCitations(bill("c1", INSURER, "Encounter/" + visit));
+        return first;
+    }
+
+    /** Commits a claim regardless of its reviews, because the reports do not depend on proof of the visit. */
+    private void commitWithoutCitations(Content.Entry claim) {
+        consortium.proposeAndCommit(OFFICE, update(OFFICE, claim));
+    }
+
+    private static Content.Entry bill(String id, String payer) {
+        return entry("Claim", id, insurer(payer), TOTAL, "'identifier':[{'value':'%s'}]".formatted(id));
+    }
+
+    private static Content.Entry bill(String id, String payer, String visit) {
+        return entry(
+                "Claim",
+                id,
+                insurer(payer),
+                TOTAL,
+                "'identifier':[{'value':'%s'}],'item':[{'encounter':[{'reference':'%s'}]}]".formatted(id, visit));
+    }
+
+    private List<String> receivables(String organization, CardId of) {
+        return rows(organization, report -> report.receivables(of, ReceivableList.ALL, 30)).stream()
+                .map(row -> row.path("number").asText() + " " + describe(row, "state"))
+                .toList();
+    }
+
+    private List<String> unbilledVisits(CardId of) {
+        return rows(A, report -> report.unbilledVisits(of)).stream()
+                .map(row -> describe(row, "encounter"))
+                .toList();
+    }
+
+    private static String describe(ObjectNode row, String field) {
+        return row.path(field).asText() + (row.path("incomplete").asBoolean() ? " incomplete" : "");
+    }
+
+    private List<ObjectNode> rows(String organization, Function<BillingReport, List<ObjectNode>> query) {
+        InMemoryConsortium.MemberNode node = member(organization);
+        return node.read(session ->
+                query.apply(new BillingReport(node.self(), node.staffAccess(session), LocalDate.of(2026, 3, 1))));
+    }
+}
