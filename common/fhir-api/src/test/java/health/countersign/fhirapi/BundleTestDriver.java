@@ -13,6 +13,7 @@ import health.countersign.fhirapi.plan.BundlePlan;
 import health.countersign.fhirapi.plan.BundlePlanner;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.plan.BundleWritableTypes;
 import health.countersign.fhirapi.plan.ChangePartitioner;
 import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.RequestedResourceWrite;
@@ -21,6 +22,7 @@ import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.member.InMemoryConsortium;
+import health.countersign.member.card.PayerAudience;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
@@ -138,7 +140,9 @@ public final class BundleTestDriver implements AutoCloseable {
             results.put(
                     index, placement.response().map(BundleTestDriver::describe).orElse("same"));
         }
-        ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, false))
+        boolean byPayer =
+                new PayerAudience(consortium.member(organization).self().epoch()).isEnforced();
+        ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, byPayer))
                 .forEach(group -> {
                     String outcome = write(
                             organization,
@@ -174,7 +178,8 @@ public final class BundleTestDriver implements AutoCloseable {
                 .read(session -> new BundlePlanner(
                                 session,
                                 bundle,
-                                type -> writes(organization, type),
+                                BundleWritableTypes.of(
+                                        consortium.member(organization).self(), bundle),
                                 consortium.member(organization).self().directory(session))
                         .plan());
     }

@@ -6,7 +6,6 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -28,11 +27,10 @@ public final class BundlePlanner {
      * @param writable tests whether this organization may write a resource type to a patient's card
      * @param directory this organization's provider directory; empty if it cannot write one
      */
-    public BundlePlanner(
-            SqlSession session, BundleRequest bundle, Predicate<String> writable, Optional<CardId> directory) {
+    public BundlePlanner(SqlSession session, BundleRequest bundle, WritableTypes writable, Optional<CardId> directory) {
         this.resources = new ResourceRepository(session);
         this.sender = bundle.sender();
-        this.matcher = new StoredResourceMatcher(session, sender.caller().organization(), writable);
+        this.matcher = new StoredResourceMatcher(session, sender.caller().organization(), writable::includes);
         this.plans = new BundlePlanningWorkspace(resources, bundle, new DirectoryEntrySelector(bundle, directory));
         ResourceToEntryConverter reader = new ResourceToEntryConverter(session, sender);
         this.identification = new EntryIdentityResolver(session, bundle, plans, reader, matcher);

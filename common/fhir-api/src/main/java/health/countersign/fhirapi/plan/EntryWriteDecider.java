@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * Decides whether each Bundle entry changes any stored data, and builds the resources to write. This is the last phase
@@ -35,7 +34,7 @@ final class EntryWriteDecider {
     private final Sender sender;
     private final OrganizationId self;
     private final ResourceToEntryConverter reader;
-    private final Predicate<String> writable;
+    private final WritableTypes writable;
     /**
      * The Bundle entries that other entries can reference, by {@code Type/id}. A resource without a subject can be
      * copied to several cards, so one key can map to several entries.
@@ -50,7 +49,7 @@ final class EntryWriteDecider {
             Sender sender,
             BundlePlanningWorkspace plans,
             ResourceToEntryConverter reader,
-            Predicate<String> writable) {
+            WritableTypes writable) {
         this.plans = plans;
         this.resources = resources;
         this.sender = sender;
@@ -157,8 +156,12 @@ final class EntryWriteDecider {
     private void requireWrite(EntryPlanState entryPlan) {
         boolean isProvider =
                 entryPlan.card.isDirectory() && !entryPlan.entry.type().equals(DirectoryContentPolicy.MEDICATION);
-        if (!isProvider && !writable.test(entryPlan.entry.type())) {
-            throw Problems.forbidden(self + " is not allowed to write resources of this type.");
+        String type = entryPlan.entry.type();
+        if (!isProvider && !writable.includes(type)) {
+            String advice = writable.needsSeparateRequest(type)
+                    ? " in a Bundle that has medical entries. Send the " + type + " in a separate request."
+                    : ".";
+            throw Problems.forbidden(self + " is not allowed to write resources of this type" + advice);
         }
         boolean update =
                 entryPlan.entry.isUpdate() || entryPlan.entryLocation.known().isPresent();

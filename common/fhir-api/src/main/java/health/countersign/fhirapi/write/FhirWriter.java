@@ -5,23 +5,22 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ProtocolFeature;
-import health.countersign.domain.Section;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.fhirapi.plan.BundleWritableTypes;
 import health.countersign.fhirapi.plan.ChangePartitioner;
+import health.countersign.fhirapi.plan.WritableTypes;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.citation.ClaimCitationCollector;
-import health.countersign.member.claim.LimitedWriterCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.http.Problem;
-import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.IdempotencyKeyTable;
@@ -36,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** Submits the writes of FHIR clients idempotently, and waits for each change's outcome. Confined to one event loop. */
 public final class FhirWriter {
@@ -78,16 +76,9 @@ public final class FhirWriter {
      */
     record Deadlines(long until, long referenceDeadline) {}
 
-    /**
-     * Returns the supported types that this organization may write in a request. A Bundle with medical entries is a
-     * copy of a record that each organization imports its own part of, so it must not make a hospital bill.
-     */
-    public Predicate<String> writableTypes(BundleRequest request) {
-        ResourceSectionTable table = ResourceSectionTable.r4();
-        boolean isRecord = request.entries().stream()
-                .anyMatch(entry -> table.supports(entry.type()) && table.sectionOf(entry.type()) == Section.MEDICAL);
-        LimitedWriterCheck limits = new LimitedWriterCheck(self.epoch(), self.id());
-        return type -> isRecord ? self.writes(table.sectionOf(type)) : limits.mayWrite(type);
+    /** Returns the supported types that this organization may write in a request. */
+    public WritableTypes writableTypes(BundleRequest request) {
+        return BundleWritableTypes.of(self, request);
     }
 
     /** Returns this organization's provider directory, or empty if it cannot write one. */
