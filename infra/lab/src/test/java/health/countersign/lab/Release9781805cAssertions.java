@@ -89,6 +89,31 @@ record Release9781805cAssertions(ConsortiumDirectoryLayout files, ConsortiumClie
         assertThat(text(BILLING_OFFICE, "/v1/receivables?list=all")).contains("185.5", "REL-C1");
     }
 
+    /** Asserts that a card's only claim is still committed, is not flagged, and is unanswered. */
+    static void assertClaimKeepsItsVerdict(ConsortiumClients clients, String card, double charge) {
+        eventually(() -> {
+            RestClient office = clients.members().of(BILLING_OFFICE);
+            JsonObject view = new JsonObject(body(office, "/v1/cards/" + card));
+            assertThat(objects(view, "/flags")).noneMatch(flag -> flag.containsKey("change"));
+            assertThat(objects(view, "/sections/billing/entries"))
+                    .filteredOn(entry -> entry.getString("type").equals("Claim"))
+                    .singleElement()
+                    .satisfies(claim -> {
+                        JsonObject change = new JsonObject(body(office, "/v1/proposals/" + claim.getString("version")));
+                        assertThat(change.getString("state")).isEqualTo("committed");
+                        assertThat(claim.getString("claimState")).isEqualTo("submitted");
+                    });
+            assertThat(objects(new JsonObject(body(office, "/v1/receivables?list=unanswered")), "/receivables"))
+                    .filteredOn(row -> row.getString("card").equals(card) && !row.getBoolean("incomplete"))
+                    .map(row -> row.getDouble("balance"))
+                    .containsExactly(charge);
+        });
+    }
+
+    void claimKeepsItsVerdict() {
+        assertClaimKeepsItsVerdict(clients, CONSENTED_CARD, 185.5);
+    }
+
     void erasedSectionStaysErased() {
         JsonObject card = get(HOSPITAL, "/v1/cards/" + ERASED_CARD).json();
         JsonObject erased = objects(card, "/flags").stream()

@@ -103,12 +103,15 @@ class ReleasedDataIT {
             "total":{"value":120.0,"currency":"EUR"}}
             """);
 
-        try (LocalConsortium local = ConsortiumFixtures.startLocal(files)) {
+        try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
+                DemoClientSession demoSession = new DemoClientSession(files)) {
             assertThat(local.addresses().services()).containsKey(HOSPITAL);
             assertThat(run(files, "submit", export.toString()))
                     .contains("  committed        0", "  already there    3")
                     .anyMatch(line -> line.startsWith("card 2905bf41-8840-46b9-9e3e-0dd2f417f457"));
             amend(local, files);
+            Release9781805cAssertions.assertClaimKeepsItsVerdict(
+                    demoSession.clients(), "2905bf41-8840-46b9-9e3e-0dd2f417f457", 120);
             assertThat(run(files, "verify")).endsWith("verified");
         }
     }
@@ -126,6 +129,7 @@ class ReleasedDataIT {
             stored.resultsFromBeforeAndAfterTheKeyRotationAreReadable();
             stored.attachmentIsServedByEveryReader();
             stored.consentStillOpensTheCardAndItsClaim();
+            stored.claimKeepsItsVerdict();
             stored.erasedSectionStaysErased();
             stored.linkedCardsAreOnePerson(directory.resolve("linked.zip"));
             stored.webhookKeepsItsFilterAndDeliveryLog();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 
@@ -36,9 +37,10 @@ final class MultiHostConsortium implements AutoCloseable {
              "founders": [{"id": "clinic", "name": "clinic", "roles": ["medical"]},
                {"id": "lab", "name": "lab", "roles": ["medical"]},
                {"id": "ward", "name": "ward", "roles": ["medical"]}],
-             "sections": {"identity": %1$s, "medical": %1$s, "consent": %1$s}}
-            """.formatted(
-                    "{\"writers\": [\"medical\"], \"readers\": [\"medical\"], \"policy\": \"any(role:medical)\"}");
+             "sections": %s}
+            """;
+    private static final String SECTION_TERMS =
+            "{\"writers\": [\"medical\"], \"readers\": [\"medical\"], \"policy\": \"any(role:medical)\"}";
 
     private final Path root;
     private final ScenarioInfrastructure infrastructure;
@@ -63,11 +65,18 @@ final class MultiHostConsortium implements AutoCloseable {
         Uncheck.get(() -> Files.writeString(path(name), text));
     }
 
-    /** Founds the consortium of clinic, lab and ward by following docs/how-to/founding.md. */
-    void found() throws IOException {
+    /**
+     * Founds the consortium of clinic, lab and ward by following docs/how-to/founding.md.
+     *
+     * @param moreSections the sections besides identity, medical and consent; all founders write and read each section
+     */
+    void found(String... moreSections) throws IOException {
         List<String> founders = List.of("clinic", "lab", "ward");
         founders.forEach(this::prepare);
-        write("terms.json", TERMS);
+        String sections = Stream.concat(Stream.of("identity", "medical", "consent"), Stream.of(moreSections))
+                .map(section -> "\"" + section + "\": " + SECTION_TERMS)
+                .collect(Collectors.joining(", ", "{", "}"));
+        write("terms.json", TERMS.formatted(sections));
         String agreed = succeed("consortium draft --consortium @terms.json --out @founding.json %s %s"
                         .formatted(
                                 infrastructure.chainOption(),

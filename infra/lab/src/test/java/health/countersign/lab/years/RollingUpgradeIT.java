@@ -13,6 +13,7 @@ import health.countersign.processes.LongRunning;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,22 +37,20 @@ class RollingUpgradeIT {
                 MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure);
                 EarlierRelease release = new EarlierRelease("9781805c")) {
             consortium = founded;
-            consortium.found();
+            consortium.found("billing", "insurance");
             consortium.removePrivacySetting("clinic");
             ward = consortium.driver("ward");
             lab = consortium.driver("lab");
             clinic = consortium.driver("clinic");
             DetachedProcess old = release.downgrade(consortium, "clinic");
             DetachedProcess validator = release.start(consortium, "clinic", LabProgramKind.VALIDATOR);
-            String first = release.draftAmendment(consortium.path("ward"));
-            consortium.succeed("consortium agree @ward/amendment.json --dir @ward --fingerprint " + first);
-            consortium.agree(first, "lab", "clinic");
-            consortium.awaitNextVersion();
-            consortium.awaitVersion("clinic");
+            enableFeaturesOf(release);
 
             Card shared = countersignInBothDirections();
             openInEmergencies(shared);
             Card denied = recordDenial();
+            List<ClaimLifeCycleScenario> claims = List.of(
+                    ClaimLifeCycleScenario.run(clinic, ward, ward), ClaimLifeCycleScenario.run(ward, clinic, ward));
 
             String second = consortium.propose("ward", "").fingerprint();
             String signing = "consortium agree @ward/amendment.json --dir @clinic --fingerprint " + second;
@@ -62,9 +61,18 @@ class RollingUpgradeIT {
             consortium.awaitNextVersion();
 
             assertClinicIsExcluded(denied);
+            claims.forEach(scenario -> List.of(clinic, ward).forEach(scenario::assertFinalStates));
             ward.awaitEntries(shared, clinic.addObservation(shared));
             consortium.succeed("verify --consortium @lab/consortium.json --ledger " + infrastructure.ledger());
         }
+    }
+
+    private void enableFeaturesOf(EarlierRelease release) {
+        String first = release.draftAmendment(consortium.path("ward"));
+        consortium.succeed("consortium agree @ward/amendment.json --dir @ward --fingerprint " + first);
+        consortium.agree(first, "lab", "clinic");
+        consortium.awaitNextVersion();
+        consortium.awaitVersion("clinic");
     }
 
     /** Returns a card on which each change needs the approval of the other release. */
