@@ -3,9 +3,7 @@ package health.countersign.lab.local;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Deploys a group of services concurrently and undeploys them concurrently. */
@@ -13,7 +11,7 @@ final class ConcurrentVerticleDeployer {
     private final Vertx vertx;
     private final LifecycleStack lifecycleStack;
     private final Map<String, Future<String>> starting = new LinkedHashMap<>();
-    private final List<String> running = new ArrayList<>();
+    private final Map<String, String> running = new LinkedHashMap<>();
     private Future<?> stopped;
 
     ConcurrentVerticleDeployer(Vertx vertx, LifecycleStack lifecycleStack) {
@@ -29,13 +27,25 @@ final class ConcurrentVerticleDeployer {
     void await() throws Exception {
         for (Map.Entry<String, Future<String>> each : starting.entrySet()) {
             lifecycleStack.start(
-                    each.getKey(), () -> running.add(each.getValue().await()), service -> stop().await());
+                    each.getKey(),
+                    () -> running.put(each.getKey(), each.getValue().await()),
+                    service -> stop().await());
         }
+    }
+
+    /** Stops one running service, and waits until it has stopped. */
+    void undeploy(String name) {
+        vertx.undeploy(running.remove(name)).await();
+    }
+
+    /** Replaces a service that {@link #undeploy} has stopped, and waits until it has started. */
+    void redeploy(String name, VerticleBase service) {
+        running.put(name, vertx.deployVerticle(service).await());
     }
 
     private Future<?> stop() {
         if (stopped == null) {
-            stopped = Future.join(running.stream().map(vertx::undeploy).toList());
+            stopped = Future.join(running.values().stream().map(vertx::undeploy).toList());
         }
         return stopped;
     }

@@ -23,6 +23,7 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topics;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,9 @@ public final class LocalConsortium implements AutoCloseable {
     private Consortium consortium;
     private ProgramAddresses addresses;
     private LocalIdentityProvider identityProvider;
+    private List<OrganizationSettingsWriter> organizations;
+    private LocalServiceFactory services;
+    private ConcurrentVerticleDeployer deployments;
 
     private LocalConsortium(ConsortiumDirectoryLayout files, LifecycleStack lifecycleStack) {
         this.files = files;
@@ -91,11 +95,11 @@ public final class LocalConsortium implements AutoCloseable {
                 List.of(kafka), List.of(new InfrastructureEndpoints.LedgerAddress(ledger.api(), ledger.stream())));
         ProgramPorts servicePorts = ports.services();
         identityProvider = startIdentityProvider(vertx);
-        List<OrganizationSettingsWriter> organizations = folder.organizations().stream()
+        organizations = folder.organizations().stream()
                 .map(each -> each.withLogin(identityProvider.address()))
                 .toList();
-        LocalServiceFactory services = new LocalServiceFactory(files, infrastructureEndpoints, servicePorts);
-        ConcurrentVerticleDeployer deployments = new ConcurrentVerticleDeployer(vertx, lifecycleStack);
+        services = new LocalServiceFactory(files, infrastructureEndpoints, servicePorts);
+        deployments = new ConcurrentVerticleDeployer(vertx, lifecycleStack);
         services.createAll(vertx, organizations, settings.validator()).forEach(deployments::deploy);
         deployments.await();
         addresses = folder.writeAddresses(infrastructureEndpoints, servicePorts);
@@ -153,6 +157,20 @@ public final class LocalConsortium implements AutoCloseable {
     /** Returns a link that signs in the browser and redirects to the dashboard. */
     public URI dashboard(OrganizationId organization) {
         return identityProvider.dashboardLink(organization);
+    }
+
+    /** Stops one organization's service, to simulate an outage. */
+    void stopMember(OrganizationId organization) {
+        deployments.undeploy(organization.value());
+    }
+
+    /** Starts a service that {@link #stopMember} has stopped. */
+    void startMember(OrganizationId organization) throws IOException {
+        OrganizationSettingsWriter settings = organizations.stream()
+                .filter(each -> each.organization().id().equals(organization))
+                .findFirst()
+                .orElseThrow();
+        deployments.redeploy(organization.value(), services.member(settings));
     }
 
     /** Stops all components in reverse start order. */

@@ -68,7 +68,7 @@ final class LocalServiceFactory {
         return services;
     }
 
-    private MemberVerticle member(OrganizationSettingsWriter organization) throws IOException {
+    MemberVerticle member(OrganizationSettingsWriter organization) throws IOException {
         MemberSettings settings = memberSettings(organization);
         return new MemberVerticle(settings, newContext(), rules(organization.service(), settings.ruleSettings()));
     }
