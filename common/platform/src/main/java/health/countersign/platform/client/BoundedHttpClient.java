@@ -1,6 +1,7 @@
 package health.countersign.platform.client;
 
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -45,8 +46,8 @@ public final class BoundedHttpClient {
         this.maxBytes = maxBytes;
     }
 
-    /** The status and body of a response. */
-    public record Reply(int status, Buffer body) {}
+    /** The status, headers and body of a response. */
+    public record Reply(int status, MultiMap headers, Buffer body) {}
 
     public Future<Reply> get(String uri, Map<String, String> headers) {
         return send(HttpMethod.GET, uri, headers, Buffer.buffer());
@@ -54,6 +55,10 @@ public final class BoundedHttpClient {
 
     public Future<Reply> post(String uri, Map<String, String> headers, Buffer body) {
         return send(HttpMethod.POST, uri, headers, body);
+    }
+
+    public Future<Reply> delete(String uri, Map<String, String> headers) {
+        return send(HttpMethod.DELETE, uri, headers, Buffer.buffer());
     }
 
     /**
@@ -120,7 +125,7 @@ public final class BoundedHttpClient {
             }
         });
         response.exceptionHandler(reply::tryFail);
-        response.endHandler(end -> reply.tryComplete(new Reply(response.statusCode(), read)));
+        response.endHandler(end -> reply.tryComplete(new Reply(response.statusCode(), response.headers(), read)));
         return reply.future();
     }
 }

@@ -5,6 +5,7 @@ import health.countersign.gateway.journal.DeliveryAttempt;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.JournalException;
+import health.countersign.gateway.journal.MessageProposals;
 import health.countersign.gateway.journal.MessageState;
 import health.countersign.gateway.journal.UndeliveredReason;
 import health.countersign.platform.VerticleDependencies;
@@ -14,8 +15,10 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +42,13 @@ public final class DeliveryScheduler {
     private final List<MessageFormatHandler> formats;
     private final MemberServiceConnection service;
     private final DeliverySettings settings;
+    private final InstantSource clock;
+    private final WithdrawalService withdrawals;
     private final Map<String, Future<Void>> inFlight = new HashMap<>();
+
+    /** The ids of the messages for which one operation is waiting for another to end. */
+    private final Set<String> contended = new HashSet<>();
+
     private final Map<MessageState, AtomicLong> counts = new HashMap<>();
     private final Map<String, Integer> byFormat = new HashMap<>();
     private final List<Long> timers = new ArrayList<>();
@@ -71,6 +80,8 @@ public final class DeliveryScheduler {
         this.formats = formats;
         this.service = service;
         this.settings = settings;
+        this.clock = platform.clock();
+        this.withdrawals = new WithdrawalService(journal, new ProposalClient(service), clock);
         Stream.of(MessageState.values()).filter(MessageState::isBlocking).forEach(state -> {
             counts.put(state, new AtomicLong());
             Gauge.builder("countersign.gateway.messages", counts.get(state), AtomicLong::get)
@@ -152,30 +163,57 @@ public final class DeliveryScheduler {
     <T> Future<T> exclusively(String id, Supplier<Future<T>> work) {
         Promise<Void> done = Promise.promise();
         Future<Void> earlier = inFlight.put(id, done.future());
+        if (earlier != null) {
+            contended.add(id);
+        }
         return (earlier == null ? Future.<Void>succeededFuture() : earlier)
                 .compose(free -> work.get())
                 .andThen(ended -> {
-                    inFlight.remove(id, done.future());
+                    if (inFlight.remove(id, done.future())) {
+                        contended.remove(id);
+                    }
                     done.complete();
                     poll();
                 });
+    }
+
+    /** Withdraws a message's undecided changes. Call it only within {@link #exclusively}. */
+    Future<WithdrawalResult> withdraw(JournalEntry message) {
+        return withdrawals.withdraw(message);
     }
 
     private Future<Void> deliver(String id) {
         return journal.find(id)
                 .map(Optional::orElseThrow)
                 .compose(message -> journal.content(message)
-                        .compose(content -> content.isEmpty()
-                                ? Future.<Void>succeededFuture()
-                                : attempt(message, content.get())
-                                        .transform(tried -> tried.succeeded()
-                                                ? recordAttempt(
-                                                        message, content.get(), tried.result(), settings.longestPause())
-                                                : handleFailure(message, content.get(), tried.cause()))))
+                        .compose(content ->
+                                content.isEmpty() ? Future.<Void>succeededFuture() : deliver(message, content.get())))
                 .onFailure(failure -> {
                     paused = true;
                     logJournalFailure(failure);
                 });
+    }
+
+    private Future<Void> deliver(JournalEntry message, Buffer content) {
+        return journal.proposals(message).compose(stored -> {
+            if (stored.isPresent() && stored.get().phase() == MessageProposals.Phase.WITHDRAWING) {
+                return withdrawals
+                        .resume(message, stored.get())
+                        .compose(next ->
+                                recordAttempt(message, content, next.result(), next.proposals(), maxOutageBackoff()));
+            }
+            ProposalTracker tracker =
+                    new ProposalTracker(journal, message, stored, clock, () -> contended.contains(message.id()));
+            return attempt(message, content, tracker)
+                    .compose(
+                            result -> recordAttempt(
+                                    message,
+                                    content,
+                                    result,
+                                    tracker.afterResult(result.state()),
+                                    settings.longestPause()),
+                            failure -> handleFailure(message, content, failure, tracker.afterFailure()));
+        });
     }
 
     private Optional<MessageFormatHandler> format(JournalEntry message) {
@@ -184,26 +222,24 @@ public final class DeliveryScheduler {
                 .findFirst();
     }
 
-    private Future<DeliveryResult> attempt(JournalEntry message, Buffer content) {
+    private Future<DeliveryResult> attempt(JournalEntry message, Buffer content, ProposalTracker tracker) {
         return format(message)
                 .map(format -> Future.succeededFuture()
-                        .compose(begun -> format.deliver(message, content, service.fhir(message))))
+                        .compose(begun -> format.deliver(message, content, service.fhir(message, tracker))))
                 .orElseGet(() -> Future.succeededFuture(
                         DeliveryResult.waiting("The message cannot be delivered, because its format or endpoint '"
                                 + message.format() + "' is no longer in the gateway's settings.")));
     }
 
-    private Future<Void> handleFailure(JournalEntry message, Buffer content, Throwable failure) {
+    private Future<Void> handleFailure(
+            JournalEntry message, Buffer content, Throwable failure, Optional<MessageProposals> proposals) {
         if (stopped) {
             return Future.succeededFuture();
         }
         if (failure instanceof UnavailableException || failure instanceof JournalException) {
             paused = true;
             return recordAttempt(
-                    message,
-                    content,
-                    DeliveryResult.waiting(failure.getMessage()),
-                    min(MAX_OUTAGE_BACKOFF, settings.longestPause()));
+                    message, content, DeliveryResult.waiting(failure.getMessage()), proposals, maxOutageBackoff());
         }
         // Do not log the exception's text, because it might quote the HL7 v2 or X12 message.
         LOG.atError()
@@ -215,11 +251,16 @@ public final class DeliveryScheduler {
                 message,
                 content,
                 DeliveryResult.refused("The gateway had an internal error while delivering this message: " + failure),
+                proposals,
                 Duration.ZERO);
     }
 
     private Future<Void> recordAttempt(
-            JournalEntry message, Buffer content, DeliveryResult outcome, Duration maxBackoff) {
+            JournalEntry message,
+            Buffer content,
+            DeliveryResult outcome,
+            Optional<MessageProposals> proposals,
+            Duration maxBackoff) {
         if (outcome.state() == MessageState.REFUSED) {
             LOG.atWarn()
                     .addKeyValue("message", message.id())
@@ -231,8 +272,18 @@ public final class DeliveryScheduler {
         return journal.recordAttempt(
                 message,
                 new DeliveryAttempt(
-                        outcome.state(), reason, outcome.entries(), backoff, outcome.blocking(), outcome.warnings()),
+                        outcome.state(),
+                        reason,
+                        outcome.entries(),
+                        backoff,
+                        outcome.blocking(),
+                        outcome.warnings(),
+                        proposals),
                 format(message).flatMap(format -> format.notice(message, content, outcome.state(), reason)));
+    }
+
+    private Duration maxOutageBackoff() {
+        return min(MAX_OUTAGE_BACKOFF, settings.longestPause());
     }
 
     private static Duration min(Duration one, Duration other) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
@@ -39,23 +40,40 @@ final class FhirServerClient implements FhirServer {
     private final MemberServiceConnection service;
     private final String reason;
     private final Map<String, String> writeHeaders;
+    private final Optional<ProposalTracker> tracker;
     private final boolean newRegistration;
 
-    FhirServerClient(MemberServiceConnection service, String reason, Map<String, String> writeHeaders) {
-        this(service, reason, writeHeaders, false);
+    FhirServerClient(
+            MemberServiceConnection service,
+            List<String> numbers,
+            Map<String, String> writeHeaders,
+            Optional<ProposalTracker> tracker) {
+        this(service, tracker.map(own -> reason(numbers, own.reference())).orElse(""), writeHeaders, tracker, false);
     }
 
     private FhirServerClient(
-            MemberServiceConnection service, String reason, Map<String, String> writeHeaders, boolean newRegistration) {
+            MemberServiceConnection service,
+            String reason,
+            Map<String, String> writeHeaders,
+            Optional<ProposalTracker> tracker,
+            boolean newRegistration) {
         this.writeHeaders = writeHeaders;
+        this.tracker = tracker;
         this.newRegistration = newRegistration;
         this.service = service;
-        this.reason = truncate(reason.replaceAll("\\p{Cntrl}", " "), MAX_REASON_LENGTH);
+        this.reason = reason;
+    }
+
+    /** Returns the reason text of a message's changes. The reference comes last, and is never truncated. */
+    private static String reason(List<String> numbers, String reference) {
+        String suffix = (numbers.isEmpty() ? "" : ", ") + reference;
+        String text = "Message " + String.join(", ", numbers).replaceAll("\\p{Cntrl}", " ");
+        return truncate(text, MAX_REASON_LENGTH - suffix.length()) + suffix;
     }
 
     @Override
     public FhirServer forNewRegistration() {
-        return new FhirServerClient(service, reason, writeHeaders, true);
+        return new FhirServerClient(service, reason, writeHeaders, tracker, true);
     }
 
     @Override
@@ -133,7 +151,9 @@ final class FhirServerClient implements FhirServer {
         if (bundle.path("entry").isEmpty()) {
             return Future.succeededFuture(DeliveryResult.delivered(List.of()));
         }
-        return write(bundle, Buffer.buffer(Uncheck.get(() -> JSON.writeValueAsBytes(bundle))), MAX_SENDS);
+        ObjectNode sent = JSON.createObjectNode().setAll(bundle);
+        tracker.flatMap(ProposalTracker::bundleId).ifPresent(id -> sent.put("id", id));
+        return write(bundle, Buffer.buffer(Uncheck.get(() -> JSON.writeValueAsBytes(sent))), MAX_SENDS);
     }
 
     private Future<DeliveryResult> write(ObjectNode bundle, Buffer bytes, int sends) {
@@ -141,16 +161,23 @@ final class FhirServerClient implements FhirServer {
         if (newRegistration) {
             path += (reason.isEmpty() ? "?" : "&") + "registration=new";
         }
-        return service.post(path, "application/fhir+json", bytes, writeHeaders).compose(reply -> {
+        return post(path, bytes).compose(reply -> {
             boolean undecided = reply.status() == 504
                     || reply.body()
                             .path("entry")
                             .valueStream()
                             .anyMatch(entry -> status(entry.path("response")) == 202);
-            return undecided && sends > 1
+            return undecided
+                            && sends > 1
+                            && tracker.filter(ProposalTracker::isUserWaiting).isEmpty()
                     ? write(bundle, bytes, sends - 1)
                     : Future.succeededFuture(outcome(bundle, reply));
         });
+    }
+
+    private Future<Reply> post(String path, Buffer bundle) {
+        Supplier<Future<Reply>> request = () -> service.post(path, "application/fhir+json", bundle, writeHeaders);
+        return tracker.map(own -> own.track(request)).orElseGet(request);
     }
 
     @Override

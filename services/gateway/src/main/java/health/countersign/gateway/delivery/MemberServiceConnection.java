@@ -18,7 +18,9 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -40,8 +42,16 @@ public final class MemberServiceConnection {
     private final BoundedHttpClient client;
     private boolean reachable = true;
 
-    /** An HTTP status and body. The body is empty if the response is not a JSON object. */
-    record Reply(int status, ObjectNode body) {}
+    /**
+     * An HTTP response. The body is empty if the response is not a JSON object, and {@code contentLocation} is empty if
+     * the response lacks that header.
+     */
+    record Reply(int status, ObjectNode body, String contentLocation) {
+        static Reply of(BoundedHttpClient.Reply reply) {
+            String location = reply.headers().get("content-location");
+            return new Reply(reply.status(), json(reply.body()), location == null ? "" : location);
+        }
+    }
 
     public MemberServiceConnection(
             Vertx vertx, URI address, OrganizationId self, PeerServiceCallSettings tokens, InstantSource clock) {
@@ -54,7 +64,7 @@ public final class MemberServiceConnection {
 
     /** Returns a FHIR client for requests that are unrelated to the delivery of a particular HL7 v2 or X12 message. */
     public FhirServer fhir() {
-        return new FhirServerClient(this, "", Map.of());
+        return new FhirServerClient(this, List.of(), Map.of(), Optional.empty());
     }
 
     /**
@@ -62,11 +72,9 @@ public final class MemberServiceConnection {
      * numbers (the ids that the sender assigned to it) to each change's reason text. This lets {@code GET /v1/trace}
      * find the changes by those numbers.
      */
-    FhirServer fhir(JournalEntry message) {
+    FhirServer fhir(JournalEntry message, ProposalTracker tracker) {
         return new FhirServerClient(
-                this,
-                message.numbers().isEmpty() ? "" : "Message " + String.join(", ", message.numbers()),
-                Map.of("x-original-sender", sender(message)));
+                this, message.numbers(), Map.of("x-original-sender", sender(message)), Optional.of(tracker));
     }
 
     /** Describes a message's sender for the audit log: the user, if one is known, and the endpoint or format. */
@@ -84,7 +92,7 @@ public final class MemberServiceConnection {
         Map<String, String> headers = new HashMap<>(userHeaders);
         headers.put("content-type", "application/json");
         return client.post(address + path, headers, Buffer.buffer(body.toString()))
-                .map(reply -> new Reply(reply.status(), json(reply.body())))
+                .map(Reply::of)
                 .recover(failure -> unavailable("The organization's service is unavailable: " + failure.getMessage()));
     }
 
@@ -125,6 +133,10 @@ public final class MemberServiceConnection {
         return send(token -> client.get(address + path, Map.of("authorization", "Bearer " + token)));
     }
 
+    Future<Reply> delete(String path) {
+        return send(token -> client.delete(address + path, Map.of("authorization", "Bearer " + token)));
+    }
+
     Future<Reply> post(String path, String contentType, Buffer body, Map<String, String> extraHeaders) {
         return send(token -> {
             Map<String, String> headers = new HashMap<>(extraHeaders);
@@ -146,7 +158,7 @@ public final class MemberServiceConnection {
                         tokens.invalidate(self);
                         return unavailable("The organization's service rejected the gateway's access token.");
                     }
-                    return vertx.executeBlocking(() -> new Reply(reply.status(), json(reply.body())), false);
+                    return vertx.executeBlocking(() -> Reply.of(reply), false);
                 })
                 .andThen(done -> reachable = done.succeeded());
     }

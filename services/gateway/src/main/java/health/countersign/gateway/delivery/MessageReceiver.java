@@ -12,6 +12,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The entry point for messages from every transport. It parses a message, stores it, and only then acknowledges it.
@@ -70,21 +72,55 @@ public record MessageReceiver(
     }
 
     /**
-     * Queues a stored message for another delivery attempt, optionally with corrected content. Returns empty if the
-     * message has been delivered or erased in the meantime.
+     * The result of resending a message.
+     *
+     * @param withdrawal the result of withdrawing the changes of the uncorrected message
+     * @param queued the queued message; empty if the withdrawal did not succeed, or if the message has been delivered
+     *     or erased in the meantime
      */
-    public Future<Optional<JournalEntry>> resend(
-            JournalEntry message, Optional<ParsedIncomingMessage> correction, String by) {
-        return scheduler.exclusively(message.id(), () -> journal.resend(message.id(), correction, by));
+    public record ResendResult(WithdrawalResult withdrawal, Optional<JournalEntry> queued) {}
+
+    /**
+     * Queues a stored message for another delivery attempt, optionally with corrected content. A correction is stored
+     * only if the message's undecided changes are withdrawn.
+     */
+    public Future<ResendResult> resend(JournalEntry message, Optional<ParsedIncomingMessage> correction, String by) {
+        return exclusively(message, current -> {
+            Future<WithdrawalResult> withdrawal = correction.isPresent()
+                    ? scheduler.withdraw(current)
+                    : Future.succeededFuture(new WithdrawalResult.Withdrawn(Set.of()));
+            return withdrawal.compose(result -> result instanceof WithdrawalResult.Withdrawn
+                    ? journal.resend(message.id(), correction, by).map(queued -> new ResendResult(result, queued))
+                    : Future.succeededFuture(new ResendResult(result, Optional.empty())));
+        });
     }
 
-    /** Erases a message, after any delivery attempt in flight has finished. */
-    public Future<Void> erase(JournalEntry message) {
+    /**
+     * Withdraws a message's undecided changes and erases the message, after any delivery attempt in flight has
+     * finished. The message is erased only if the result is {@link WithdrawalResult.Withdrawn}.
+     *
+     * @param message the message as it was when the user asked to erase it
+     */
+    public Future<WithdrawalResult> erase(JournalEntry message) {
+        return exclusively(message, current -> {
+            if (current.state() == MessageState.DELIVERED && message.state() != MessageState.DELIVERED) {
+                return journal.saveProposals(current, Optional.empty()).map(new WithdrawalResult.TooLate());
+            }
+            return scheduler
+                    .withdraw(current)
+                    .compose(result -> result instanceof WithdrawalResult.Withdrawn
+                            ? discardNotice(current)
+                                    .compose(notice -> journal.erase(current, notice))
+                                    .map(result)
+                            : Future.succeededFuture(result));
+        });
+    }
+
+    /** Runs an operation with exclusive access to a message, and passes it the message's current state. */
+    private <T> Future<T> exclusively(JournalEntry message, Function<JournalEntry, Future<T>> operation) {
         return scheduler.exclusively(
                 message.id(),
-                () -> journal.find(message.id())
-                        .compose(current -> discardNotice(current.orElse(message)))
-                        .compose(notice -> journal.erase(message, notice)));
+                () -> journal.find(message.id()).compose(current -> operation.apply(current.orElse(message))));
     }
 
     /** Returns the notice for a sender that is still waiting for the outcome of a message that is being erased. */

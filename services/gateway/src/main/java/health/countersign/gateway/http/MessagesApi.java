@@ -8,6 +8,7 @@ import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.MessageReadAuditor;
 import health.countersign.gateway.delivery.MessageReceiver;
+import health.countersign.gateway.delivery.WithdrawalResult;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.JournalException;
@@ -147,13 +148,45 @@ public record MessagesApi(
         return findMessage(context)
                 .compose(message ->
                         correction(message, body).compose(correction -> receiver.resend(message, correction, by)))
-                .map(queued -> queued.orElseThrow(() -> new ProblemException(
-                        409,
-                        "message-done",
-                        "Nothing to resend",
-                        "The message has already been delivered or erased. Send a new message instead.")))
-                .compose(queued -> auditedReports(context, List.of(queued)).compose(reports -> reports.of(queued)))
-                .map(report -> json(202, report));
+                .compose(result -> {
+                    Set<String> committed = requireWithdrawn(result.withdrawal());
+                    JournalEntry queued = result.queued()
+                            .orElseThrow(() -> new ProblemException(
+                                    409,
+                                    "message-done",
+                                    "Nothing to resend",
+                                    "The message has already been delivered or erased. Send a new message instead."));
+                    return auditedReports(context, List.of(queued))
+                            .compose(reports -> reports.of(queued))
+                            .map(report -> withCommitted(json(202, report), committed));
+                });
+    }
+
+    /** Returns the changes that remain committed, or throws the error for a withdrawal that did not succeed. */
+    private static Set<String> requireWithdrawn(WithdrawalResult result) {
+        if (result instanceof WithdrawalResult.Withdrawn withdrawn) {
+            return withdrawn.committed();
+        }
+        if (result instanceof WithdrawalResult.Pending pending) {
+            throw new ProblemException(
+                            503,
+                            "withdrawal-pending",
+                            "Withdrawal pending",
+                            "The message was not erased or corrected, because it may have a change that can still be"
+                                    + " committed. " + pending.reason() + " Repeat the request later.")
+                    .asRetryable();
+        }
+        throw new ProblemException(
+                409,
+                "withdrawal-too-late",
+                "Too late to withdraw",
+                "The message was not erased or corrected, because its data was committed before it could be"
+                        + " withdrawn. To change that data, send a new message.");
+    }
+
+    /** Reports a partly applied message in a header, because the response to an erasure has no body. */
+    private static ApiResponse withCommitted(ApiResponse response, Set<String> committed) {
+        return committed.isEmpty() ? response : response.with("x-committed-changes", String.valueOf(committed.size()));
     }
 
     /**
@@ -196,7 +229,10 @@ public record MessagesApi(
     }
 
     private Future<ApiResponse> erase(RoutingContext context) {
-        return findMessage(context).compose(receiver::erase).map(new ApiResponse(204, Map.of(), Buffer.buffer()));
+        return findMessage(context)
+                .compose(receiver::erase)
+                .map(result ->
+                        withCommitted(new ApiResponse(204, Map.of(), Buffer.buffer()), requireWithdrawn(result)));
     }
 
     private Future<ApiResponse> trace(RoutingContext context) {

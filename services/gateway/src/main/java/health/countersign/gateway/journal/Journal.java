@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  */
 public final class Journal {
     private static final String KEY_CHECK = "key check";
+    private static final String PROPOSALS_TRACKED = "proposals tracked";
     private static final int ERASE_BATCH_SIZE = 500;
     private static final String EARLIER_HOLDS = """
             SELECT other.place FROM holds mine
@@ -33,6 +34,7 @@ public final class Journal {
     private final JournalDatabase file;
     private final JournalCipher key;
     private final MessageRepository messages;
+    private final ProposalRepository proposals;
     private final InstantSource clock;
     private final Duration retention;
 
@@ -41,6 +43,7 @@ public final class Journal {
         this.file = file;
         this.key = new JournalCipher(settings.key());
         this.messages = new MessageRepository(file, key, clock);
+        this.proposals = new ProposalRepository(file, key);
         this.clock = clock;
         this.retention = settings.keep();
     }
@@ -62,7 +65,20 @@ public final class Journal {
                     return null;
                 })
                 .compose(made -> note(KEY_CHECK))
-                .compose(readable -> note(KEY_CHECK, ""));
+                .compose(readable -> note(KEY_CHECK, ""))
+                .compose(checked -> note(PROPOSALS_TRACKED))
+                .compose(tracked -> tracked.isPresent() ? Future.succeededFuture() : markOlderAttempts());
+    }
+
+    /** Marks the messages for which an older release may have proposed a change without recording it. */
+    private Future<Void> markOlderAttempts() {
+        return write(() -> {
+                    file.update("INSERT OR IGNORE INTO proposals (place) SELECT place FROM messages"
+                            + " WHERE state IN ('queued', 'waiting') AND NOT EXISTS (" + EARLIER_HOLDS
+                            + "messages.place)");
+                    return null;
+                })
+                .compose(marked -> note(PROPOSALS_TRACKED, ""));
     }
 
     /**
@@ -182,11 +198,38 @@ public final class Journal {
                                         .withWarnings(attempt.warnings()),
                                 current.tries() + 1,
                                 attempt.pause());
+                        proposals.save(current, attempt.proposals());
                         notice.ifPresent(this::queue);
                     }));
             if (!attempt.blocking()) {
                 messages.releaseHolds(message);
             }
+            return null;
+        });
+    }
+
+    /** Returns the changes that a message may have proposed, or empty if it has none that could be withdrawn. */
+    public Future<Optional<MessageProposals>> proposals(JournalEntry message) {
+        return run(() -> proposals.find(message));
+    }
+
+    /** Stores the changes that a message may have proposed, or deletes the record if {@code current} is empty. */
+    public Future<Void> saveProposals(JournalEntry message, Optional<MessageProposals> current) {
+        return write(() -> {
+            proposals.save(message, current);
+            return null;
+        });
+    }
+
+    /** Stores the progress of a withdrawal. Unless the message is refused, it waits for an immediate next attempt. */
+    public Future<Void> recordWithdrawal(JournalEntry message, MessageProposals progress, UndeliveredReason reason) {
+        return write(() -> {
+            proposals.save(message, Optional.of(progress));
+            messages.find(message.id())
+                    .filter(current -> current.state() != MessageState.REFUSED)
+                    .flatMap(JournalEntry::details)
+                    .ifPresent(details -> messages.save(
+                            message, MessageState.WAITING, details.withResult(reason, List.of()), 0, Duration.ZERO));
             return null;
         });
     }
@@ -198,16 +241,15 @@ public final class Journal {
     /**
      * Queues a stored message for another delivery attempt, optionally with corrected content. The message keeps its
      * original position in the queue. Returns empty if the message is unknown, or has already been delivered or erased.
+     * Before a correction, the caller must withdraw the message's undecided changes.
      */
     public Future<Optional<JournalEntry>> resend(String id, Optional<ParsedIncomingMessage> correction, String by) {
         return write(() -> messages.find(id)
                 .filter(message -> message.state() != MessageState.DELIVERED)
                 .flatMap(message -> message.details()
                         .map(details -> correction
-                                .map(incomingMessage -> messages.saveContent(
-                                        message,
-                                        incomingMessage,
-                                        details.with(step("corrected", by)).history()))
+                                .map(incomingMessage ->
+                                        correct(message, incomingMessage, details.with(step("corrected", by))))
                                 .orElseGet(() -> messages.save(
                                         message,
                                         MessageState.QUEUED,
@@ -215,6 +257,12 @@ public final class Journal {
                                                 .with(step("resent", by)),
                                         0,
                                         Duration.ZERO)))));
+    }
+
+    private JournalEntry correct(
+            JournalEntry message, ParsedIncomingMessage correction, SensitiveMessageDetails details) {
+        proposals.save(message, Optional.empty());
+        return messages.saveContent(message, correction, details.history());
     }
 
     /**

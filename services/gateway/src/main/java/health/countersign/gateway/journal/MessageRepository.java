@@ -106,7 +106,7 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
      * the message if it is resent, and does not deliver it again.
      */
     void erase(JournalEntry message) {
-        for (String table : List.of("contents", "names", "holds")) {
+        for (String table : List.of("contents", "names", "holds", "proposals")) {
             file.update("DELETE FROM " + table + " WHERE place = ?", message.position());
         }
         MessageState state = message.state().isBlocking() ? MessageState.DISCARDED : message.state();

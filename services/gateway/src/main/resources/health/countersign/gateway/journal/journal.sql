@@ -21,3 +21,5 @@ CREATE INDEX IF NOT EXISTS names_by_place ON names (place);
 CREATE TABLE IF NOT EXISTS holds (patient TEXT NOT NULL, place INTEGER NOT NULL, PRIMARY KEY (patient, place)) WITHOUT ROWID;
 CREATE INDEX IF NOT EXISTS holds_by_place ON holds (place);
 CREATE TABLE IF NOT EXISTS notes (name TEXT PRIMARY KEY, value BLOB NOT NULL);
+-- The changes that a message may have proposed. The value is NULL for a message that an older release tried to deliver.
+CREATE TABLE IF NOT EXISTS proposals (place INTEGER PRIMARY KEY, value BLOB);

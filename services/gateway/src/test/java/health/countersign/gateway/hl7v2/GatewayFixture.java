@@ -29,11 +29,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -51,6 +53,8 @@ final class GatewayFixture {
     final Vertx vertx = Vertx.vertx();
     final StubService service = new StubService(vertx);
     private final HttpClient client = HttpClient.newHttpClient();
+    private final AtomicReference<Duration> clockOffset = new AtomicReference<>(Duration.ZERO);
+    private final InstantSource clock = () -> WallClock.system().instant().plus(clockOffset.get());
     private final Path directory;
     private final LocalTokenIssuer issuer;
     private GatewayVerticle gateway;
@@ -94,8 +98,13 @@ final class GatewayFixture {
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
         gateway = new GatewayVerticle(
                 Settings.read(GatewaySettings.class, directory, settings, Map.of()),
-                new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
+                new VerticleDependencies(clock, metrics, new HealthCheckRegistry(metrics)));
         vertx.deployVerticle(gateway).await();
+    }
+
+    /** Moves the gateway's clock forward. */
+    void advanceClock(Duration time) {
+        clockOffset.updateAndGet(time::plus);
     }
 
     void restartInStrictMode() {

@@ -44,6 +44,7 @@ final class StubService {
 
     final AtomicInteger messageReadStatus = new AtomicInteger(204);
     final List<String> senders = Collections.synchronizedList(new ArrayList<>());
+    final StubProposals proposals = new StubProposals();
     final int port;
 
     /** Takes the text of a Bundle, and returns the error code with which to refuse it, or an empty string. */
@@ -65,6 +66,7 @@ final class StubService {
         });
         router.post("/fhir/:type/_search").handler(this::search);
         router.post("/fhir/Patient/$check-erased").handler(this::checkErased);
+        proposals.mount(router);
         router.post("/fhir").handler(this::refuse).handler(this::write);
         router.get("/fhir/Media/:id").handler(context -> {
             ObjectNode media = resources.get("Media/" + context.pathParam("id"));
