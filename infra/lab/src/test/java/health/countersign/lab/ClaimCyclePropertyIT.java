@@ -65,15 +65,7 @@ class ClaimCyclePropertyIT extends X12PayerTestBase {
 
     @Test
     void officePayerAndCardAgreeToTheCentReasonByReason() {
-        for (int index = 0; index < PATIENTS; index++) {
-            Account account = new Account("MRN-" + index);
-            visit(
-                    "hospital-a",
-                    patient("hospital-a", account.recordNumber, "1975-04-03"),
-                    "2026-03-09T08:00:00-05:00",
-                    PRACTICE);
-            accounts.add(account);
-        }
+        recordVisits();
         for (int round = 0; round < ROUNDS; round++) {
             bill();
             // The payer decides before it fetches, so that its check crosses this round's corrections and voids.
@@ -106,6 +98,18 @@ class ClaimCyclePropertyIT extends X12PayerTestBase {
                         .map(account -> account.claim)
                         .filter(id -> !id.isEmpty())
                         .toList());
+    }
+
+    private void recordVisits() {
+        for (int index = 0; index < PATIENTS; index++) {
+            Account account = new Account("MRN-" + index);
+            visit(
+                    "hospital-a",
+                    patient("hospital-a", account.recordNumber, "1975-04-03"),
+                    "2026-03-09T08:00:00-05:00",
+                    PRACTICE);
+            accounts.add(account);
+        }
     }
 
     /** Sends this round's claims, corrections and voids, and waits until the insurer's service has them. */

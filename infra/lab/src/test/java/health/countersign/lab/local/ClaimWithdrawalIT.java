@@ -12,6 +12,7 @@ import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.ConsortiumFixtures;
+import health.countersign.processes.Pyx12Extension;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that an X12 claim that is discarded while the insurer is unavailable is never committed. */
@@ -40,6 +42,9 @@ class ClaimWithdrawalIT {
               "period": {"start": "2026-03-09T12:00:00Z", "end": "2026-03-09T13:00:00Z"},
               "serviceProvider": {"identifier": {"system": "http://hl7.org/fhir/sid/us-npi", "value": "1234567893"}}}}]}
             """;
+
+    @RegisterExtension
+    static final Pyx12Extension PYX12 = new Pyx12Extension();
 
     private LocalConsortium consortium;
     private LocalGatewayRunner gateways;
@@ -103,7 +108,7 @@ class ClaimWithdrawalIT {
 
     /** Sends the same claim in a file with the given interchange control number, and returns the gateway's report. */
     private JsonObject submit(int interchange) throws Exception {
-        return new JsonObject(
+        JsonObject report = new JsonObject(
                 gateway("POST", "/v1/claims", """
                 ISA*00**00**ZZ*LAKESIDE*ZZ*COUNTERSIGN*260310*1745*^*00501*%1$09d*0*P*:~
                 GS*HC*LAKESIDE*COUNTERSIGN*20260310*1745*77*X*005010X222A1~
@@ -114,6 +119,8 @@ class ClaimWithdrawalIT {
                 LX*1~SV1*HC:99213*100*UN*1***1~DTP*472*D8*20260309~
                 SE*16*0001~GE*1*77~IEA*1*%1$09d~
                 """.formatted(interchange)).body());
+        report.getJsonObject("answers").forEach(answer -> PYX12.add((String) answer.getValue()));
+        return report;
     }
 
     private List<JsonObject> trace(String text) throws Exception {

@@ -39,7 +39,7 @@ public interface FhirServer {
      */
     default Future<Void> searchPages(
             String type, Map<String, String> parameters, Function<List<ObjectNode>, Future<Boolean>> consumer) {
-        return search(type, parameters).compose(consumer::apply).mapEmpty();
+        return search(type, parameters).compose(consumer).mapEmpty();
     }
 
     /**

@@ -109,7 +109,7 @@ final class Status277Writer {
                 "NM1",
                 "AY",
                 "2",
-                receiver.get(3),
+                receiver.get(3).isEmpty() ? route.from().id() : receiver.get(3),
                 "",
                 "",
                 "",

@@ -5,6 +5,7 @@ import health.countersign.fhir.claim.ClaimState;
 import health.countersign.gateway.delivery.UnavailableException;
 import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.ClaimWriter;
+import health.countersign.gateway.x12.Parsed837Claim;
 import health.countersign.gateway.x12.PatientClaimHistory;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import io.vertx.core.Future;
@@ -86,20 +87,17 @@ record OutboundClaimBuilder(ClaimIntake intake) {
 
     private Future<ClaimContent> content(PayerClaim claim) {
         return intake.vertx()
-                .executeBlocking(
-                        () -> ClaimWriter.original(claim.resource(), intake.settings())
-                                .map(original -> Optional.of(original)
-                                        .filter(attached -> ClaimContent.agrees(attached, claim))
-                                        .map(ClaimContent::of)),
-                        false)
-                .compose(attached -> {
-                    if (attached.isEmpty()) {
-                        return generate(claim);
-                    }
-                    return attached.get()
-                            .map(Future::succeededFuture)
-                            .orElseGet(() -> generate(claim).map(content -> content.withGap(ATTACHMENT_DIFFERS)));
-                });
+                .executeBlocking(() -> ClaimWriter.original(claim.resource(), intake.settings()), false)
+                .compose(attached ->
+                        attached.map(original -> verify(original, claim)).orElseGet(() -> generate(claim)));
+    }
+
+    private Future<ClaimContent> verify(Parsed837Claim original, PayerClaim claim) {
+        return intake.vertx()
+                .executeBlocking(() -> ClaimContent.agrees(original, claim), false)
+                .compose(agrees -> agrees
+                        ? Future.succeededFuture(ClaimContent.of(original))
+                        : generate(claim).map(content -> content.withGap(ATTACHMENT_DIFFERS)));
     }
 
     private Future<ClaimContent> generate(PayerClaim claim) {
