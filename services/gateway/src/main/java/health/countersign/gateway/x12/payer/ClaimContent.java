@@ -9,7 +9,10 @@ import health.countersign.gateway.x12.PatientClaimHistory;
 import health.countersign.gateway.x12.syntax.Delimiters;
 import health.countersign.gateway.x12.syntax.Envelope.Kind;
 import health.countersign.gateway.x12.syntax.Loop;
+import health.countersign.gateway.x12.syntax.Segment;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +22,12 @@ import java.util.stream.Stream;
  * @param gaps a sentence for each way in which the 837 falls short of the Claim
  */
 record ClaimContent(Kind kind, Delimiters delimiters, boolean isTest, Loop body, List<String> gaps) {
+    /** The segments that have free text and no composite elements. */
+    private static final Set<String> TEXT_SEGMENTS = Set.of("NTE", "K3", "NM1", "N3", "N4", "PER", "SBR");
+
+    /** The position of the description in a procedure code (SV101-7, SV202-7). */
+    private static final int DESCRIPTION = 7;
+
     /** The elements of a Claim that determine who is paid, how much, and for what. */
     private static final List<String> REVIEWED = List.of(
             "/type",
@@ -33,13 +42,35 @@ record ClaimContent(Kind kind, Delimiters delimiters, boolean isTest, Loop body,
             "/careTeam",
             "/item");
 
+    /**
+     * Returns the content of a provider's own 837. Providers often use the component separator in free text, as in
+     * {@code 10:30}. The payer's parser would cut such a text, so the file then gets another separator.
+     */
     static ClaimContent of(Parsed837Claim original) {
+        List<Segment> sent = original.body();
+        List<Segment> body = sent.stream().map(ClaimContent::joinText).toList();
+        Delimiters delimiters = original.interchange().delimiters();
         return new ClaimContent(
                 original.kind(),
-                original.interchange().delimiters(),
+                body.equals(sent) ? delimiters : delimiters.withUnusedComponentSeparator(body),
                 original.interchange().isTest(),
-                new Loop(original.body()),
+                new Loop(body),
                 List.of());
+    }
+
+    private static Segment joinText(Segment segment) {
+        Segment joined = segment;
+        for (int element = 1; element <= segment.elements().size(); element++) {
+            List<String> components = segment.components(element);
+            if (TEXT_SEGMENTS.contains(segment.tag()) && components.size() > 1) {
+                joined = joined.with(element, segment.get(element));
+            } else if (segment.tag().matches("SV[12]") && components.size() > DESCRIPTION) {
+                List<String> procedure = new ArrayList<>(components.subList(0, DESCRIPTION - 1));
+                procedure.add(segment.rest(element, DESCRIPTION));
+                joined = joined.with(element, procedure);
+            }
+        }
+        return joined;
     }
 
     /**

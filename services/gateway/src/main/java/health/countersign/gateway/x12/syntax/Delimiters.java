@@ -2,6 +2,8 @@ package health.countersign.gateway.x12.syntax;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The delimiter characters of an X12 interchange. The acknowledgments for an interchange are written with the same
@@ -20,6 +22,19 @@ public record Delimiters(char element, char component, char repetition, char seg
                 .forEach(components -> elements.add(
                         join(components.stream().map(this::sanitize).toList(), component)));
         return join(elements, element) + terminator();
+    }
+
+    /** Returns delimiters whose component separator occurs in none of the segments, if there is such a character. */
+    public Delimiters withUnusedComponentSeparator(List<Segment> segments) {
+        String used = segments.stream()
+                .flatMap(each -> each.elements().stream())
+                .flatMap(List::stream)
+                .collect(Collectors.joining("", "" + element + component + repetition + segment, ""));
+        return Stream.of('>', '<', '|', '!', '\\')
+                .filter(candidate -> used.indexOf(candidate) < 0)
+                .findFirst()
+                .map(candidate -> new Delimiters(element, candidate, repetition, segment))
+                .orElse(this);
     }
 
     String terminator() {

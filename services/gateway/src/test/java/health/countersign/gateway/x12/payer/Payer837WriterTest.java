@@ -77,6 +77,16 @@ class Payer837WriterTest {
     }
 
     @Test
+    void separatorInFreeTextReachesThePayerAsText() {
+        ObjectNode claim = claim(PROFESSIONAL
+                .replace("REF*EA*MRN-1001", "NTE*ADD*PULSE >120 AT 10:30")
+                .replace("HC:J1100", "HC:J1100:::::DILUTED 1:10"));
+
+        assertThat(forward(load(List.of(claim), List.of()).get(0), Optional.empty()))
+                .contains("NTE*ADD*PULSE >120 AT 10:30", "SV1*HC<J1100<<<<<DILUTED 1:10*35.50*UN*2***1");
+    }
+
+    @Test
     void replacementAndVoidNameTheVersionThatThePayerHasOnFile() {
         ObjectNode first = claim(PROFESSIONAL);
         ObjectNode rejected = replacing(claim(PROFESSIONAL.replace("J069", "J00")), first);
