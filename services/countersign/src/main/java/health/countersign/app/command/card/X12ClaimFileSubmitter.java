@@ -96,7 +96,10 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
         for (JsonObject notice : ConsortiumStatusFormatter.objects(report.getJsonArray("notices", JsonArray.of()))) {
             console.line("  claim %s  %s".formatted(notice.getString("number"), notice.getString("reason")));
         }
-        report.getJsonObject("answers").getString("271", "").lines().forEach(segment -> console.line("  " + segment));
+        report.getJsonObject("answers", JsonObject.of())
+                .getString("271", "")
+                .lines()
+                .forEach(segment -> console.line("  " + segment));
         responseDir.ifPresent(folder -> saveResponses(folder, file, report.getJsonObject("answers")));
         List<String> undelivered = claims.stream()
                 .map(claim -> claim.getString("state"))
