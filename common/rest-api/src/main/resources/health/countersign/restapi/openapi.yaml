@@ -195,7 +195,7 @@ paths:
         - name: patient
           in: query
           description: Returns only the entries of the patient with this FHIR id.
-          schema: {type: string}
+          schema: {type: string, pattern: "^[A-Za-z0-9.-]{1,64}$"}
         - name: author
           in: query
           description: Returns only the entries that this organization wrote.
@@ -235,7 +235,7 @@ paths:
         - name: patient
           in: query
           description: Returns only the entries of the patient with this FHIR id.
-          schema: {type: string}
+          schema: {type: string, pattern: "^[A-Za-z0-9.-]{1,64}$"}
         - name: author
           in: query
           description: Returns only the entries that this organization wrote.
