@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * processes the file again, which is safe because processing is idempotent.
  */
 public final class WatchedFolder {
-    /** How long the responses to a file wait for the delivery of its messages. */
+    /** The maximum time that the responses to a file wait for the delivery of its messages. */
     public static final Duration DELIVERY_WAIT = Duration.ofSeconds(60);
 
     private static final long MAX_BYTES = 10_000_000;

@@ -32,7 +32,7 @@ final class PayerClaimLoader {
         this.fhir = fhir;
     }
 
-    /** Returns the Claims with an identifier or id that equals a claim number (CLM01), whoever their payer is. */
+    /** Returns the Claims with an identifier or id that equals a claim number (CLM01), for all payers. */
     Future<List<ObjectNode>> search(String number) {
         return fhir.search("Claim", Map.of("identifier", FhirSearchEncoder.escape(number)))
                 .compose(found -> found.isEmpty() ? read(number) : Future.succeededFuture(found))
