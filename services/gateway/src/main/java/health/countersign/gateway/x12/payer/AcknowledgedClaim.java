@@ -40,6 +40,7 @@ record AcknowledgedClaim(Transaction transaction, Loop heading, List<Loop> level
         for (HierarchicalLevel level : HierarchicalLevel.of(transaction.body(), LEVELS)) {
             Loop loop = level.loop();
             if (level.depth() == PATIENT) {
+                ElementParser.required(loop.first("TRN"), "TRN (claim number)");
                 List<Loop> levels = new ArrayList<>(level.path());
                 levels.set(PATIENT, loop.before("TRN"));
                 loop.split("TRN")

@@ -52,6 +52,9 @@ record RemittedClaim(
                 ElementParser.required(heading.first("BPR"), "BPR (payment)").get(16), "BPR16");
         List<Segment> adjustments = providerAdjustments(body);
         requireBalance(body, adjustments);
+        if (body.split("PLB").stream().anyMatch(footer -> footer.first("CLP").exists())) {
+            throw X12Exception.invalid("All claims (CLP) must precede the provider-level adjustments (PLB).");
+        }
 
         List<RemittedClaim> claims = new ArrayList<>();
         Map<Loop, Integer> occurrences = new HashMap<>();

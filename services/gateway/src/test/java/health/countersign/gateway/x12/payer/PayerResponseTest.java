@@ -174,6 +174,21 @@ class PayerResponseTest {
     }
 
     @Test
+    void claimThatIsOutOfPlaceRejectsItsFileInsteadOfBeingSkipped() {
+        String afterAdjustment = remittance("155", PAYMENT + "PLB*1234567893*20261231*WO:OLD-1*5~" + PAYMENT);
+        String withoutNumber = status("1", PATIENT_LEVEL.replace("TRN*2*P-1001~", "STC*A7:21*20260315*U*185.5~"));
+
+        assertThat(read(afterAdjustment).checked().problems())
+                .singleElement()
+                .asString()
+                .contains("must precede");
+        assertThat(read(withoutNumber).checked().problems())
+                .singleElement()
+                .asString()
+                .contains("TRN (claim number)");
+    }
+
+    @Test
     void payersOwnAcknowledgmentIsReportedOnlyIfItRejectsAndIsNeverAcknowledged() {
         String file = ExampleClaimFiles.interchange(Kind.ACKNOWLEDGMENT, "AK1*HC*17*005010X222A1~AK9*R*1*1*0~");
 
