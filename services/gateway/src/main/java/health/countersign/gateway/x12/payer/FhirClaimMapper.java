@@ -225,6 +225,9 @@ final class FhirClaimMapper {
         String unit = item.at("/quantity/unit").asText().matches(isInstitutional ? "DA" : "MJ")
                 ? item.at("/quantity/unit").asText()
                 : "UN";
+        if (!item.at("/quantity/unit").asText(unit).equals(unit)) {
+            gaps.omit("item.quantity.unit, for which the 837 has UN (units)");
+        }
         String quantity = item.path("quantity").has("value")
                 ? format(number(item.at("/quantity/value"), QUANTITY_DECIMALS, "the quantity" + ofItem))
                 : "1";

@@ -193,6 +193,10 @@ record FhirPartyMapper(PayerClaim claim, ClaimReferences references, MappingGaps
                 .findFirst()
                 .orElse(MissingNode.getInstance());
         String state = address.path("state").asText();
+        boolean isCode = state.matches("[A-Z]{2}");
+        if (!isCode && !state.isEmpty()) {
+            gaps.assume("The 837 omits the state in " + description + ", which is not a two-letter code.");
+        }
         String postalCode = address.path("postalCode").asText().replaceAll("[ -]", "");
         return List.of(
                 Segment.of(
@@ -202,7 +206,7 @@ record FhirPartyMapper(PayerClaim claim, ClaimReferences references, MappingGaps
                 Segment.of(
                         "N4",
                         shorten(gaps.orUnknown(address.path("city").asText(), description), MAX_CITY),
-                        state.matches("[A-Z]{2}") ? state : "",
+                        isCode ? state : "",
                         postalCode));
     }
 }

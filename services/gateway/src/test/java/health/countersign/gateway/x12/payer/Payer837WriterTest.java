@@ -160,6 +160,19 @@ class Payer837WriterTest {
                         "Only the FHIR Claim has the diagnoses without an ICD-10-CM code, accident.");
     }
 
+    @Test
+    void unitAndStateThatX12CannotExpressAreReported() {
+        ObjectNode resource = received(json(FHIR_CLAIM));
+        resource.withObject("/item/0/quantity").put("value", 45).put("unit", "minutes");
+        PayerClaim claim = load(List.of(resource), List.of()).get(0);
+        ((ObjectNode) claim.patient()).withObject("/address/0").put("state", "Wisconsin");
+
+        assertThat(String.join(
+                        " ",
+                        new FhirClaimMapper(claim, REFERENCES, "60054").map().gaps()))
+                .contains("item.quantity.unit", "the state in the patient's address");
+    }
+
     /** Release 9781805c attached no 837 to its claims. */
     @Test
     void claimWithoutItsOwn837KeepsItsCodesAndAmounts() {
