@@ -6,7 +6,6 @@ import health.countersign.platform.http.WebPage;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.net.URI;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,25 +15,6 @@ import java.util.stream.Stream;
  * a token.
  */
 final class Dashboard {
-    private static final List<String> FILES = List.of(
-            "style.css",
-            "app.js",
-            "server.js",
-            "moment.js",
-            "report.js",
-            "search.js",
-            "members.js",
-            "amendments.js",
-            "waiting.js",
-            "stream.js",
-            "changes.js",
-            "consortium.js",
-            "flow.js",
-            "row.js",
-            "detail.js",
-            "filters.js",
-            "elements.js");
-
     private Dashboard() {}
 
     /**
@@ -45,7 +25,7 @@ final class Dashboard {
      *     lacks
      */
     static void mount(Router router, Optional<BrowserSignInConfiguration> signIn, Map<String, URI> services) {
-        WebPage page = WebPage.read("/dashboard/", FILES);
+        WebPage page = WebPage.read("/dashboard/");
         for (URI service : services.values()) {
             page = page.allowOrigin(BrowserSignInConfiguration.origin(service));
         }

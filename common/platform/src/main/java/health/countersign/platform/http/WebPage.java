@@ -1,12 +1,22 @@
 package health.countersign.platform.http;
 
 import io.vertx.ext.web.RoutingContext;
+import java.io.File;
+import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /** The static files of a web page, including those that all pages share. */
 public final class WebPage {
@@ -21,16 +31,36 @@ public final class WebPage {
     }
 
     /**
-     * Loads the files into memory.
+     * Loads all files of a folder and of its subfolders into memory.
      *
-     * @param folder the classpath folder, such as {@code /dashboard/}
-     * @param names the file names in that folder; {@code index.html} is always included
+     * @param folder the classpath folder that contains {@code index.html}, such as {@code /dashboard/}
      */
-    public static WebPage read(String folder, List<String> names) {
-        return new WebPage(Stream.concat(
-                        SHARED_FILES.stream().map(name -> SHARED + name),
-                        Stream.concat(Stream.of(INDEX), names.stream()).map(name -> folder + name))
-                .collect(Collectors.toMap(path -> path.substring(path.lastIndexOf('/') + 1), WebFile::read)));
+    public static WebPage read(String folder) {
+        Map<String, WebFile> files = new HashMap<>();
+        SHARED_FILES.forEach(name -> files.put(name, WebFile.read(SHARED + name)));
+        Uncheck.get(() -> listFiles(folder)).forEach(name -> files.put(name, WebFile.read(folder + name)));
+        return new WebPage(files);
+    }
+
+    /** Returns the paths of the files in the jar or directory that provides the folder, relative to the folder. */
+    private static List<String> listFiles(String folder) throws IOException {
+        URL index = IOUtils.resourceToURL(folder + INDEX);
+        if (index.openConnection() instanceof JarURLConnection connection) {
+            String prefix = folder.substring(1);
+            connection.setUseCaches(false);
+            try (JarFile jar = connection.getJarFile()) {
+                return jar.stream()
+                        .filter(entry -> !entry.isDirectory() && entry.getName().startsWith(prefix))
+                        .map(entry -> entry.getName().substring(prefix.length()))
+                        .toList();
+            }
+        }
+        Path root = Path.of(URI.create(index.toString())).getParent();
+        try (Stream<Path> paths = Files.walk(root)) {
+            return paths.filter(Files::isRegularFile)
+                    .map(path -> root.relativize(path).toString().replace(File.separatorChar, '/'))
+                    .toList();
+        }
     }
 
     /**

@@ -11,7 +11,6 @@ import health.countersign.platform.http.WebPage;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,58 +22,7 @@ public final class RecordPage {
     private static final String EMERGENCY_SCOPE = "emergency:request";
 
     /** The static files of the patient record web page. All services in one JVM share them. */
-    static final WebPage FILES = WebPage.read(
-                    "/record/",
-                    List.of(
-                            "style.css",
-                            "app.js",
-                            "agreement.js",
-                            "amendment.js",
-                            "change.js",
-                            "claims.js",
-                            "consent-dialog.js",
-                            "consent-terms.js",
-                            "consent.js",
-                            "consortium.js",
-                            "demographics.js",
-                            "difference.js",
-                            "duplicates.js",
-                            "edit.js",
-                            "emergency-history.js",
-                            "emergency.js",
-                            "entry.js",
-                            "exclusion-forecast.js",
-                            "find.js",
-                            "guardian.js",
-                            "hashes.js",
-                            "history.js",
-                            "join.js",
-                            "lane.js",
-                            "limited-record.js",
-                            "medical.js",
-                            "original.js",
-                            "numbers.js",
-                            "paper.js",
-                            "parts.js",
-                            "permissions.js",
-                            "person.js",
-                            "privacy-notices.js",
-                            "proof-disclosure.js",
-                            "proof.js",
-                            "proposals.js",
-                            "reads.js",
-                            "record.js",
-                            "resource.js",
-                            "restricted-entries.js",
-                            "results.js",
-                            "said.js",
-                            "server.js",
-                            "sharing.js",
-                            "transaction.js",
-                            "verify.js",
-                            "view.js",
-                            "warnings.js",
-                            "words.js"))
+    static final WebPage FILES = WebPage.read("/record/")
             .with("js-sha256.js", WebJarReader.of(NPM, "js-sha256").readAsModule("src/sha256.js"))
             .with("js-sha3.js", WebJarReader.of(NPM, "js-sha3").readAsModule("src/sha3.js"))
             .with("qr-creator.js", WebJarReader.of(NPM, "qr-creator").read("dist/qr-creator.es6.min.js"));
@@ -119,6 +67,8 @@ public final class RecordPage {
         router.get("/record").handler(context -> redirect(context, "record/"));
         router.get("/record/settings.json").handler(ApiResponse.json(200, settings.toBuffer())::send);
         router.get("/record/:file").handler(context -> files.send(context, context.pathParam("file")));
+        router.get("/record/:folder/:file")
+                .handler(context -> files.send(context, context.pathParam("folder") + "/" + context.pathParam("file")));
     }
 
     /** Redirects to a relative location, so that the redirect also works behind a proxy that adds a path prefix. */

@@ -25,8 +25,9 @@ public record NodeJsModuleRunner(Path directory) {
     /** Copies a test script to the directory, together with all files of the patient record web page. */
     public static NodeJsModuleRunner withVerifier(Path directory, String script) throws IOException {
         for (Map.Entry<String, WebFile> file : RecordPage.FILES.files().entrySet()) {
-            Files.write(
-                    directory.resolve(file.getKey()), file.getValue().bytes().getBytes());
+            Path target = directory.resolve(file.getKey());
+            Files.createDirectories(target.getParent());
+            Files.write(target, file.getValue().bytes().getBytes());
         }
         return copyTo(directory, List.of(script));
     }

@@ -20,7 +20,6 @@ import io.vertx.ext.web.client.WebClient;
 import io.vertx.ext.web.client.WebClientOptions;
 import io.vertx.junit5.VertxExtension;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -37,8 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(VertxExtension.class)
 class RecordPageTest {
-    private static final Pattern NEEDED =
-            Pattern.compile("(?:from |import\\(|href=|src=)['\"](?:\\./)?([\\w.-]+)['\"]");
+    private static final Pattern NEEDED = Pattern.compile("(?:from |import\\(|href=|src=)['\"]([\\w./-]+\\.\\w+)['\"]");
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
 
     @TempDir
@@ -83,13 +81,9 @@ class RecordPageTest {
     }
 
     @Test
-    void modulesRenderFhirCorrectly(Vertx vertx) throws Exception {
-        serve(vertx, Optional.empty());
-        for (Map.Entry<String, Buffer> file : files().entrySet()) {
-            Files.write(directory.resolve(file.getKey()), file.getValue().getBytes());
-        }
-
-        NodeJsModuleRunner.copyTo(directory, List.of("page.mjs")).run("page.mjs", List.of());
+    void modulesRenderFhirCorrectly() throws Exception {
+        assertThat(NodeJsModuleRunner.withVerifier(directory, "page.mjs").run("page.mjs", List.of()))
+                .contains("fail 0");
     }
 
     @Test
@@ -132,7 +126,7 @@ class RecordPageTest {
             files.put(name, response.body());
             NEEDED.matcher(response.bodyAsString())
                     .results()
-                    .map(needed -> needed.group(1))
+                    .map(needed -> URI.create(name).resolve(needed.group(1)).getPath())
                     .filter(needed -> !files.containsKey(needed) && !next.contains(needed))
                     .forEach(next::add);
         }

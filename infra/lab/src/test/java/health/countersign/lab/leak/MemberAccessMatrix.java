@@ -40,7 +40,7 @@ public final class MemberAccessMatrix {
 
     /** The paths of the patient record web page, which serves no personal data without a token. */
     private static final List<String> PAGE =
-            List.of("/", "/record", "/record/", "/record/settings.json", "/record/:file");
+            List.of("/", "/record", "/record/", "/record/settings.json", "/record/:file", "/record/:folder/:file");
 
     private final OrganizationId service;
     private final URI address;
