@@ -1,48 +1,31 @@
-// Wires the page: who looks, for what, and where; then the parts in the order that this reader needs.
+// Signs the user in, draws the header, and shows the page that the address names.
 
 import { Access } from './access.js';
-import { claimsPart } from './claims.js';
-import { consentPart } from './consent.js';
 import { charter, Consortium } from './consortium.js';
 import { duplicatesPart } from './duplicates.js';
 import { el } from './element.js';
 import { askReason, Emergency } from './emergency.js';
-import { emergencyHistoryPart } from './emergency-history.js';
 import { findPart } from './find.js';
 import { guardianPatientsPart } from './guardian.js';
-import { historyPart } from './history.js';
-import { limitedRecordParts } from './limited-record.js';
-import { appointmentsPart, medicinesPart, newsPart, problemsPart, restPart, vaccinationsPart } from './medical.js';
-import { paperPart } from './paper.js';
-import { button, failure, link, onScreen } from './parts.js';
+import { button, failure, link } from './parts.js';
 import { isGuardian, isPatientOrGuardian, isScopeLimited } from './permissions.js';
-import { personPart } from './person.js';
-import { refusedPart, waitingPart } from './proposals.js';
-import { readsPart } from './reads.js';
 import { readRecord } from './record.js';
-import { restrictedEntriesPart } from './restricted-entries.js';
-import { resultsPart } from './results.js';
+import { RecordFrame } from './record-frame.js';
 import { Problem, Server } from './server.js';
-import { sharingPart } from './sharing.js';
-import { createView } from './view.js';
 import { language, others, speak, words } from './words.js';
 
 const main = document.getElementById('main');
 const top = document.getElementById('top');
 
-const care = (view) => [el('div', { class: 'columns' }, el('div', {}, medicinesPart(view), problemsPart(view)), newsPart(view)), resultsPart(view), vaccinationsPart(view), appointmentsPart(view)];
+/** The purpose of reading (HL7 PurposeOfUse) for each kind of user. */
+const PURPOSES = { clinician: 'TREAT', desk: 'HPAYMT', patient: 'PATRQT' };
 
-const privacy = (view) => onScreen(sharingPart(view), restrictedEntriesPart(view), consentPart(view), emergencyHistoryPart(view));
-
-/** What people look for now and then. */
-const behind = (view) => onScreen(privacy(view), restPart(view), readsPart(view), historyPart(view));
-
-/** What stands first, and the purpose of reading, by who looks (HL7 PurposeOfUse). */
-const ROLES = {
-  clinician: { purpose: 'TREAT', parts: (view) => [care(view), waitingPart(view), claimsPart(view), refusedPart(view), behind(view)] },
-  desk: { purpose: 'HPAYMT', parts: (view) => [claimsPart(view), waitingPart(view), refusedPart(view), behind(view)] },
-  patient: { purpose: 'PATRQT', parts: (view) => [care(view), onScreen(privacy(view), readsPart(view)), waitingPart(view), claimsPart(view), refusedPart(view), onScreen(restPart(view)), onScreen(historyPart(view))] },
-};
+/** The part of the address that names a record. It is the same for all tabs. */
+function recordAddress() {
+  const query = new URLSearchParams(location.search);
+  query.delete('tab');
+  return query.toString();
+}
 
 class Page {
   constructor(access, server, consortium, organization) {
@@ -50,10 +33,10 @@ class Page {
     const isDoctor = consortium.reads(organization, 'medical');
     this.isPatient = isPatientOrGuardian(access.claims);
     this.isLimited = isScopeLimited(access.claims);
-    this.role = ROLES[this.isPatient ? 'patient' : isDoctor ? 'clinician' : 'desk'];
-    this.server.purpose = this.role.purpose;
+    this.purpose = PURPOSES[this.isPatient ? 'patient' : isDoctor ? 'clinician' : 'desk'];
+    this.server.purpose = this.purpose;
     document.title = `${consortium.name(organization)} · Countersign`;
-    addEventListener('popstate', () => this.show());
+    addEventListener('popstate', () => this.navigate());
     document.addEventListener('click', (event) => this.follow(event));
     this.head();
     this.show();
@@ -76,7 +59,7 @@ class Page {
   /** Begins an emergency, at a card if one is named, or ends it. */
   turn(emergency, card) {
     this.emergency = emergency;
-    this.server.purpose = emergency?.purpose ?? this.role.purpose;
+    this.server.purpose = emergency?.purpose ?? this.purpose;
     if (card) history.pushState(null, '', `?card=${card}`);
     this.head();
     this.show();
@@ -87,15 +70,21 @@ class Page {
     const to = event.target.closest('a[data-inside]');
     if (!to || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    history.pushState(null, '', to.href);
-    this.show();
+    if (to.href !== location.href) history.pushState(null, '', to.href);
+    this.navigate();
+  }
+
+  /** Shows what the address names. A change of tab keeps the open record. */
+  navigate() {
+    if (this.frame?.hasRecord && this.address === recordAddress()) this.frame.selectTab();
+    else this.show();
   }
 
   async show() {
     const query = new URLSearchParams(location.search);
     const own = this.isPatient;
-    const shown = Symbol('shown');
-    this.shown = shown;
+    this.frame?.close();
+    this.address = recordAddress();
     if (isGuardian(this.access.claims) && !query.has('card')) {
       main.replaceChildren(guardianPatientsPart(this.server));
       main.querySelector('h1').focus();
@@ -111,29 +100,23 @@ class Page {
       main.querySelector('input').focus();
       return;
     }
-    const status = el('p', { class: 'quiet', role: 'status' }, words.wait);
-    main.replaceChildren(status);
-    const draw = (record) => { if (this.shown === shown) this.draw(record); };
-    const warn = (notice) => {
-      status.remove();
-      if (this.shown === shown) main.prepend(notice);
-    };
-    try {
-      const card = query.get('card') ?? await (own ? this.ownCard() : this.cardOf(query.get('patient')));
-      if (this.emergency) await this.emergency.open(card, { draw, status, warn, isWanted: () => this.shown === shown });
-      else draw(await readRecord(this.server, card));
-    } catch (problem) {
-      if (this.shown === shown) main.replaceChildren(failure(problem, () => this.show()));
-    }
+    await this.openRecord(query);
   }
 
-  draw(record) {
-    const { claims } = this.access;
-    const view = createView({ claims, server: this.server, consortium: this.consortium, record, refresh: () => this.show() });
-    const parts = view.isLimited ? limitedRecordParts(view) : record.isErased ? onScreen(readsPart(view), historyPart(view)) : this.role.parts(view);
-    main.replaceChildren(personPart(view), ...parts.flat(Infinity).filter(Boolean), paperPart(view));
-    main.querySelector('h1').focus();
-    requestAnimationFrame(() => setTimeout(() => performance.mark('record'))); // when it is painted: docs/reference/performance.md
+  async openRecord(query) {
+    const status = el('p', { class: 'quiet', role: 'status' }, words.wait);
+    main.replaceChildren(status);
+    const frame = new RecordFrame(main, { claims: this.access.claims, server: this.server, consortium: this.consortium });
+    this.frame = frame;
+    const draw = (record) => frame.draw(record);
+    try {
+      const card = query.get('card') ?? await (this.isPatient ? this.ownCard() : this.cardOf(query.get('patient')));
+      if (this.emergency) await this.emergency.open(card, { draw, status, warn: (notice) => frame.warn(notice), isWanted: () => frame.isOpen });
+      else await draw(await readRecord(this.server, card));
+    } catch (problem) {
+      if (frame.isOpen) main.replaceChildren(failure(problem, () => this.show()));
+      frame.close();
+    }
   }
 
   /** A patient has one, or several that are joined. */

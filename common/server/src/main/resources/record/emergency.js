@@ -102,7 +102,7 @@ export class Emergency {
   async open(card, { draw, status, warn, isWanted }) {
     const asking = this.#ask(card);
     let record = await this.#read(card);
-    if (record) draw(record);
+    if (record) await draw(record);
     status.textContent = words.emergencyAsking;
     const problem = await asking;
     if (problem && (refusal(problem) || (record && lacks(record)))) {
@@ -116,7 +116,7 @@ export class Emergency {
       await sleep(pause);
       waited += pause;
       const next = await this.#read(card).catch((away) => { if (!record) throw away; });
-      if (next && (!record || lacks(next) !== lacks(record) || next.cards.length !== record.cards.length)) draw(record = next);
+      if (next && (!record || lacks(next) !== lacks(record) || next.cards.length !== record.cards.length)) await draw(record = next);
     }
     if (!record) throw Object.assign(new Problem(404), { message: words.emergencyLate });
   }

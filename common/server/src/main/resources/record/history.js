@@ -39,7 +39,4 @@ const version = (view) => (each) => [
 export const history = (view, entry) => later(() => read(view), (versions) => list(
   versions.filter((each) => !entry || (each.card === entry.card && each.type === entry.type && each.id === entry.id)), version(view), words.noHistory));
 
-export function historyPart(view) {
-  const details = el('details', { ontoggle: () => { if (details.open && details.children.length === 1) details.append(history(view)); } }, el('summary', {}, words.historyShow));
-  return part(words.history, details);
-}
+export const historyPart = (view) => part(words.history, history(view));

@@ -1,6 +1,7 @@
 // Pieces of which all parts of the page are made. "Nothing there" and "not read" never look alike.
 
 import { el } from './element.js';
+import { locator } from './redraw.js';
 import { words } from './words.js';
 
 export const quiet = (...text) => el('p', { class: 'quiet' }, ...text);
@@ -8,6 +9,13 @@ export const quiet = (...text) => el('p', { class: 'quiet' }, ...text);
 export const button = (text, onclick, more = {}) => el('button', { type: 'button', onclick, ...more }, text);
 
 export const link = (text, search) => el('a', { href: `./${search}`, 'data-inside': '' }, text);
+
+/** A link to a tab of the open record. */
+export function tabLink(text, tab) {
+  const query = new URLSearchParams(location.search);
+  query.set('tab', tab);
+  return link(text, `?${query}`);
+}
 
 /** An element of a picture. */
 export function shape(kind, attributes) {
@@ -45,31 +53,47 @@ export function failure(problem, again) {
 export function later(load, show) {
   const place = el('div', {});
   const begin = async () => {
-    place.replaceChildren(el('p', { class: 'quiet', role: 'status' }, words.wait));
+    place.replaceChildren(el('p', { class: 'quiet loading', role: 'status' }, words.wait));
     try {
-      place.replaceChildren(...[show(await load())].flat());
+      place.replaceChildren(...[show(await load())].flat(Infinity).filter(Boolean));
     } catch (problem) {
       place.replaceChildren(failure(problem, begin));
     }
+    place.dispatchEvent(new Event('loaded', { bubbles: true }));
   };
   begin();
   return place;
 }
 
+/**
+ * Resolves when everything that `later` loads inside an element has arrived or failed.
+ *
+ * @param {Element} root
+ * @param {number} [timeoutMillis] resolves after this time at the latest
+ * @returns {Promise<void>}
+ */
+export const whenLoaded = (root, timeoutMillis) => new Promise((resolve) => {
+  const check = () => { if (!root.querySelector('.loading')) resolve(); };
+  root.addEventListener('loaded', check);
+  if (timeoutMillis) setTimeout(resolve, timeoutMillis);
+  check();
+});
+
 /** The first of many, and a button for more: a browser takes long for thousands. */
 function some(all, most, show, place, between) {
   let shown = 0;
-  const more = button('', () => next());
+  const more = button('', () => next()[0]?.querySelector('a, button')?.focus());
   const onPaper = el('small', {});
-  const rest = el('div', { class: 'more' }, more, onPaper);
+  const rest = el('div', { class: 'more', onexpand: () => next() }, more, onPaper);
   const next = () => {
     const rows = all.slice(shown, shown + most).map(show);
     place.append(...rows);
-    if (shown) rows[0]?.querySelector('a, button')?.focus();
     shown += most;
+    if (shown > most) rest.dataset.pages = shown / most; // redraw.js restores them
     more.textContent = words.more(all.length - shown);
     onPaper.textContent = words.notOnPaper(all.length - shown);
     rest.hidden = shown >= all.length;
+    return rows;
   };
   next();
   return between(place, rest);
@@ -97,7 +121,13 @@ export function table(heads, all, cells, none, most = 15) {
 export function dialog(title, ...inside) {
   parts += 1;
   const id = `part-${parts}`;
-  const box = el('dialog', { 'aria-labelledby': id, onclose: () => box.remove() }, el('h2', { id }, title), ...inside);
+  const opener = document.activeElement;
+  const findOpener = locator(document.body, opener);
+  const onclose = () => {
+    box.remove();
+    if (!opener.isConnected) findOpener()?.focus({ preventScroll: true }); // The record was redrawn in the meantime.
+  };
+  const box = el('dialog', { 'aria-labelledby': id, onclose }, el('h2', { id }, title), ...inside);
   document.body.append(box);
   box.showModal();
   return box;

@@ -4,13 +4,13 @@ import { correctContact } from './change.js';
 import { el } from './element.js';
 import { emergencyNotices } from './emergency-history.js';
 import { name } from './entry.js';
-import { button, quiet } from './parts.js';
+import { button, quiet, tabLink } from './parts.js';
 import { mayCorrect, mayRead } from './permissions.js';
 import { isLocked, PRIVACY_FLAGS, privacyNotices } from './privacy-notices.js';
-import { checkRecord } from './proof.js';
 import { group, isErased } from './record.js';
 import { caveat, isCurrent, title } from './resource.js';
 import { address, called, day, many } from './said.js';
+import { verificationBadge } from './verification.js';
 import { IDENTITY_FLAGS, identityWarnings, mayLackEntries } from './warnings.js';
 import { words } from './words.js';
 
@@ -66,7 +66,7 @@ const readsOnly = ({ flags }) => flags.some((each) => each.code === 'reader-only
 
 function undecided(view) {
   const { unconfirmed } = view.record;
-  return unconfirmed.length > 0 && el('p', { class: 'notice' }, el('a', { href: '#waiting' }, words.waiting), `: ${unconfirmed.slice(0, 5).map((each) => view.record.title(each)).join('; ')}${unconfirmed.length > 5 ? ` … (${unconfirmed.length})` : ''}`);
+  return unconfirmed.length > 0 && el('p', { class: 'notice' }, tabLink(words.waiting, 'history'), `: ${unconfirmed.slice(0, 5).map((each) => view.record.title(each)).join('; ')}${unconfirmed.length > 5 ? ` … (${unconfirmed.length})` : ''}`);
 }
 
 const noAllergies = (record, past) => (mayLackEntries(record)
@@ -110,9 +110,9 @@ export function personPart(view) {
   const entry = record.patient;
   const patient = entry?.resource ?? {};
   const heading = record.isErased ? words.erased : called(patient) || (isLocked(record) ? words.lockedRecord : words.nameless);
-  return el('section', { class: 'person', 'aria-label': heading }, el('h1', { tabindex: '-1' }, heading),
-    record.reads('identity') ? el('p', {}, life(patient)) : quiet(words.identityClosed),
+  return el('section', { class: 'person', 'aria-label': heading },
+    el('div', { class: 'banner-core' }, el('h1', { tabindex: '-1' }, heading),
+      record.reads('identity') ? el('p', {}, life(patient)) : quiet(words.identityClosed), verificationBadge(view)),
     emergencyNotices(view), privacyNotices(view), identityWarnings(view), incomplete(record), erased(record), !record.isErased && [readsOnly(record), allergies(view)], undecided(view), entry && contact(view, entry),
-    (record.entries.length > 0 || record.flags.some((each) => each.code === 'erased')) && checkRecord(view),
     quiet(words.shares(view.consortium.names(record.parties)), record.readers.length > 0 && `. ${words.readByConsent(view.consortium.names(record.readers))}`));
 }

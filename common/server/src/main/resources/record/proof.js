@@ -3,6 +3,7 @@
 import { el } from './element.js';
 import { button, failure, quiet } from './parts.js';
 import { ProofDisclosureTracker } from './proof-disclosure.js';
+import { mayLackEntries } from './warnings.js';
 import { words } from './words.js';
 
 /** Longer records are checked only when somebody asks for it. */
@@ -18,33 +19,47 @@ const shown = (steps, consortium) => el('ul', { class: 'differences' }, steps.ma
   `${ok ? '✓' : '✕'} ${words.steps[step]}${who.length ? `: ${consortium.names(who)}` : ''}`)));
 
 /**
- * A button; its place then tells what came of it. What could not be checked is never called right.
+ * A button that is replaced by the findings of its check. What could not be checked is never reported as correct.
  *
- * @param soon whether it begins by itself, when the browser has nothing else to do
+ * Each finding has a `data-finding` attribute (passed, failed, unchecked or checking), and each change sends a `finding`
+ * event. The verification badge is derived from both.
+ *
+ * @param soon whether the check starts automatically when the browser is idle
  */
 function check(text, begin, soon = false) {
   const place = el('div', { class: 'proof' });
+  const report = (...findings) => {
+    const hadFocus = place.contains(document.activeElement);
+    place.replaceChildren(...findings);
+    if (hadFocus) place.focus();
+    place.dispatchEvent(new Event('finding', { bubbles: true }));
+  };
+  const status = el('p', { class: 'quiet', role: 'status', 'data-finding': 'checking' }, words.checking);
   const start = async () => {
-    const status = quiet(words.checking);
-    status.setAttribute('role', 'status');
-    place.replaceChildren(status);
+    report(status);
     try {
-      place.replaceChildren(...await begin((done, all) => { status.textContent = `${words.checking} ${done}${all ? ` / ${all}` : ''}`; }));
+      report(...await begin((done, all) => { status.textContent = `${words.checking} ${done}${all ? ` / ${all}` : ''}`; }));
     } catch (problem) {
-      place.replaceChildren(el('p', { class: 'notice', role: 'alert' }, words.notChecked), failure(problem, start));
+      report(unchecked(words.notChecked), failure(problem, start));
     }
   };
-  place.append(button(text, start));
-  if (soon) (globalThis.requestIdleCallback ?? setTimeout)(start);
+  place.tabIndex = -1;
+  place.append(soon ? status : button(text, start, { 'data-finding': 'unchecked' }));
+  if (soon) whenIdle(start);
   return place;
 }
 
-const verdict = (ok, text) => el('p', { class: ok ? 'right' : 'alarm', role: ok ? 'status' : 'alert' }, `${ok ? '✓' : '✕'} ${text}`);
+const whenIdle = (task) => (globalThis.requestIdleCallback ? requestIdleCallback(task, { timeout: 1000 }) : setTimeout(task));
+
+const verdict = (ok, text, ...more) => el('div', { class: ok ? 'right' : 'alarm', role: ok ? 'status' : 'alert', 'data-finding': ok ? 'passed' : 'failed' },
+  el('p', {}, `${ok ? '✓' : '✕'} ${text}`), more);
+
+const unchecked = (...text) => el('p', { class: 'notice', 'data-finding': 'unchecked' }, text);
 
 export const checkEntry = (entry, view) => check(words.check, async () => {
   const disclosure = new ProofDisclosureTracker(view);
   const steps = await (await checker()).verify(entry.card, entry, disclosure.ask);
-  if (disclosure.cannotCheck(entry)) return [el('p', { class: 'notice' }, words.notDisclosed(1))];
+  if (disclosure.cannotCheck(entry)) return [unchecked(words.notDisclosed(1))];
   return [verdict(isRight(steps), isRight(steps) ? words.right : words.wrong), shown(steps, view.consortium)];
 });
 
@@ -59,10 +74,10 @@ function missing(found, view, isPartial = false) {
   const [gaps, closed] = ['gaps', 'closed'].map((kind) => found.reduce((sum, each) => sum + (each[kind] ?? 0), 0));
   const lacks = hidden.length + gaps;
   return [
-    lacks && [verdict(false, words.missing(lacks)), el('ul', {}, hidden.map(gap(view)), gaps > 0 && el('li', {}, words.withheld(gaps)))],
-    wrong.length && [verdict(false, words.neverCounted(wrong.length)), el('ul', {}, wrong.map((each) => el('li', {}, view.record.title(each))))],
+    lacks && verdict(false, words.missing(lacks), el('ul', {}, hidden.map(gap(view)), gaps > 0 && el('li', {}, words.withheld(gaps)))),
+    wrong.length && verdict(false, words.neverCounted(wrong.length), el('ul', {}, wrong.map((each) => el('li', {}, view.record.title(each))))),
     !isPartial && !lacks && !wrong.length && verdict(true, view.record.cardsWithFlag('entries-withheld').length ? words.nothingElseMissing : words.nothingMissing),
-    newer.length && el('p', { class: 'notice' }, words.newer(newer.length), ' ', button(words.reload, () => view.refresh())),
+    newer.length && unchecked(words.newer(newer.length), ' ', button(words.reload, () => view.refresh())),
     !isPartial && closed && quiet(words.notShared(closed)),
     faults.length && quiet(words.faults(faults.length)),
   ].flat().filter(Boolean);
@@ -89,7 +104,8 @@ const checkMissing = (cards, view) => check(words.checkMissing, async (progress)
 });
 
 /** What a good result does not tell: others' cards are on the lane, too, so patients do not read it. */
-const unknown = (view, numbered, others, isPartial, marks) => el('details', {}, el('summary', {}, others.length || isPartial ? words.unseen : words.unseenNewest),
+const unknown = (view, numbered, others, isPartial, marks) => el('details', { 'data-finding': (isPartial || (others.length > 0 && view.isPatient)) && 'unchecked' },
+  el('summary', {}, others.length || isPartial ? words.unseen : words.unseenNewest),
   isPartial ? quiet(words.unseenInPartialView) : others.length > 0 && [quiet(view.isPatient ? words.unseenByPatients : words.unseenYet), !view.isPatient && checkMissing(others, view)],
   numbered.length > 0 && heads(words.lastChange, numbered),
   quiet(words.elsewhere, ' ', el('code', {}, marks[0])),
@@ -97,6 +113,7 @@ const unknown = (view, numbered, others, isPartial, marks) => el('details', {}, 
 
 /** All entries of all cards, and what that does not tell. */
 export const checkRecord = (view) => check(words.checkAll, async (progress) => {
+  if (view.signal.aborted) return [];
   const { verifyAll, fingerprints } = await checker();
   const { cards, entries } = view.record;
   const disclosure = new ProofDisclosureTracker(view);
@@ -114,9 +131,11 @@ export const checkRecord = (view) => check(words.checkAll, async (progress) => {
   // That nothing is missing is said only if it is known of all cards.
   const tells = !others.length || numbered.some((each) => each.gaps || each.hidden.length);
   return [
-    checked.length > 0 && verdict(!wrong.length, wrong.length ? words.someWrong(wrong.length, checked.length) : words.allRight(checked.length)),
-    checked.length < results.length && el('p', { class: 'notice' }, words.notDisclosed(results.length - checked.length)),
-    wrong.length ? el('ul', {}, wrong.map(({ entry, steps }) => el('li', {}, el('strong', {}, view.record.title(entry)), shown(steps, view.consortium)))) : null,
+    checked.length > 0 && (wrong.length === 0 ? verdict(true, words.allRight(checked.length)) : verdict(false, words.someWrong(wrong.length, checked.length),
+      el('ul', {}, wrong.map(({ entry, steps }) => el('li', {}, el('strong', {}, view.record.title(entry)), shown(steps, view.consortium)))))),
+    checked.length < results.length && unchecked(words.notDisclosed(results.length - checked.length)),
+    view.record.unconfirmed.length > 0 && unchecked(words.pendingNotChecked(view.record.unconfirmed.length)),
+    mayLackEntries(view.record) && unchecked(words.incompleteNotChecked),
     ...erasures(erased, view),
     ...tells ? missing(numbered, view, disclosure.isPartial) : [],
     unknown(view, numbered, others, disclosure.isPartial, await fingerprints(asker(view))),

@@ -32,14 +32,12 @@ function withdraw(change, view) {
 export function waitingPart(view) {
   const { unconfirmed, organization } = view.record;
   if (!unconfirmed.length) return null;
-  const part$ = part(words.waiting, list(unconfirmed, (entry) => [
+  return part(words.waiting, list(unconfirmed, (entry) => [
     el('strong', {}, view.record.title(entry)), el('div', {}, detail(entry.resource)),
     el('div', { class: 'state' }, where(entry, view)),
     el('small', {}, words.recordedBy(view.consortium.name(entry.author), entry.at && time(entry.at))),
     mayCorrect(view.claims) && entry.author === organization && entry.state !== 'endorsed' && withdraw(entry.version, view),
   ]));
-  part$.id = 'waiting';
-  return part$;
 }
 
 /** What this organization can read of a change. */

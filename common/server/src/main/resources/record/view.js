@@ -17,7 +17,9 @@ import { isGuardian, isPatientOrGuardian, isScopeLimited } from './permissions.j
  * @property {import('./server.js').Server} server
  * @property {import('./consortium.js').Consortium} consortium
  * @property {import('./record.js').Record} record
- * @property {() => void} refresh reads and displays the record again
+ * @property {() => Promise<void>} refresh reads the record again and redraws it with a new view. The tab, the scroll
+ *   position, the focus and open dialogs stay. It reports a failure on the page, and never rejects.
+ * @property {AbortSignal} signal is aborted when a newer view replaces this one, or when the user leaves the record
  */
 
 /**

@@ -27,6 +27,20 @@ const en = {
   close: 'Close',
   cancel: 'Cancel',
 
+  tabBar: 'Record sections',
+  /** @type {Record<string, string>} */
+  tabs: {
+    summary: 'Summary', results: 'Results', medications: 'Medications', documents: 'Documents', visits: 'Visits', billing: 'Billing', sharing: 'Sharing', history: 'History',
+  },
+  tabUnavailable: 'The tab in this link does not exist or is not available to you.',
+  refreshFailed: 'The record could not be updated and may be out of date.',
+  verification: 'Verification',
+  verificationStates: { verified: 'Verified', checking: 'Verifying', partial: 'Partly verified', unchecked: 'Not verified', failed: 'Verification failed' },
+  verificationFailed: 'Verification failed. Do not rely on this record, and notify your administrator.',
+  showDetails: 'Show details',
+  pendingNotChecked: (n) => `${n === 1 ? '1 entry is' : `${n} entries are`} pending approval and cannot be verified yet.`,
+  incompleteNotChecked: 'This record may be incomplete. Only the entries that are available here were verified.',
+
   emergency: 'Emergency',
   emergencyWhy: 'Why do you need this record now?',
   emergencyNote: 'Your reason is kept with the record of who read what. The patient and the medical staff who have the record can read it, and your organization reviews the access.',
@@ -300,7 +314,6 @@ const en = {
   actors: { patient: 'the patient', guardian: 'a guardian', service: 'automatically' },
 
   history: 'History',
-  historyShow: 'Show the history',
   noHistory: 'Nothing has changed yet.',
   added: 'added',
   changed: 'changed',
@@ -468,6 +481,20 @@ const de = {
   again: 'Noch einmal',
   close: 'Schließen',
   cancel: 'Abbrechen',
+
+  tabBar: 'Bereiche der Akte',
+  /** @type {Record<string, string>} */
+  tabs: {
+    summary: 'Übersicht', results: 'Befunde', medications: 'Medikation', documents: 'Dokumente', visits: 'Kontakte', billing: 'Abrechnung', sharing: 'Freigaben', history: 'Historie',
+  },
+  tabUnavailable: 'Der Bereich in diesem Link existiert nicht oder ist für Sie nicht verfügbar.',
+  refreshFailed: 'Die Akte konnte nicht aktualisiert werden und ist möglicherweise veraltet.',
+  verification: 'Echtheitsprüfung',
+  verificationStates: { verified: 'Verifiziert', checking: 'Prüfung läuft', partial: 'Teilweise verifiziert', unchecked: 'Nicht verifiziert', failed: 'Prüfung fehlgeschlagen' },
+  verificationFailed: 'Die Echtheitsprüfung ist fehlgeschlagen. Verlassen Sie sich nicht auf diese Akte und informieren Sie Ihre Administration.',
+  showDetails: 'Details anzeigen',
+  pendingNotChecked: (n) => `${n === 1 ? '1 Eintrag ist' : `${n} Einträge sind`} noch nicht bestätigt und daher nicht verifiziert.`,
+  incompleteNotChecked: 'Diese Akte ist möglicherweise unvollständig. Geprüft wurden nur die hier verfügbaren Einträge.',
 
   emergency: 'Notfall',
   emergencyWhy: 'Warum brauchen Sie diese Akte jetzt?',
@@ -742,7 +769,6 @@ const de = {
   actors: { patient: 'der Patient selbst', guardian: 'eine Vertretung', service: 'automatisch' },
 
   history: 'Verlauf',
-  historyShow: 'Verlauf anzeigen',
   noHistory: 'Noch hat sich nichts geändert.',
   added: 'neu',
   changed: 'geändert',

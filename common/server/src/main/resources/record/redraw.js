@@ -1,0 +1,53 @@
+// Replaces the content of an element without losing the user's place in it.
+
+const FOCUSABLE = 'a[href], button, input, select, textarea, summary, [tabindex]';
+
+/** Counts in parentheses change when entries arrive. */
+const label = (/** @type {Element | null | undefined} */ element) => element?.textContent?.replace(/\s*\(\d+\)/g, '').slice(0, 200) ?? '';
+
+/**
+ * Describes an element in a way that also fits its counterpart after a redraw.
+ *
+ * @param {Element} element
+ */
+function signature(element) {
+  const name = element.getAttribute('data-key') ?? (element.matches('.more') ? '' : label(element.matches('details') ? element.firstElementChild : element));
+  return [element.tagName, label(element.closest('section')?.querySelector('h1, h2')), name].join('|');
+}
+
+/**
+ * Returns a function that finds the counterpart of an element after the root's content has been replaced.
+ *
+ * @param {Element} root
+ * @param {Element} element
+ * @param {string} selector matches the element and others of its kind
+ * @returns {() => HTMLElement | undefined}
+ */
+export function locator(root, element, selector = FOCUSABLE) {
+  const wanted = signature(element);
+  const alike = () => /** @type {HTMLElement[]} */ ([...root.querySelectorAll(selector)]).filter((each) => signature(each) === wanted);
+  const index = alike().indexOf(/** @type {HTMLElement} */ (element));
+  return () => alike()[index];
+}
+
+/**
+ * Replaces the children of an element, and restores the expanded lists, the open disclosures, the focus and the scroll
+ * position. A control whose text changes between redraws needs a `data-key` attribute to keep the focus.
+ *
+ * @param {HTMLElement} root
+ * @param {Node[]} nodes
+ */
+export function replaceKeepingState(root, nodes) {
+  const { scrollX, scrollY } = window;
+  const lists = [...root.querySelectorAll('.more[data-pages]')].map((each) => ({ find: locator(root, each, '.more'), pages: Number(each.getAttribute('data-pages')) }));
+  const disclosures = [...root.querySelectorAll('details[open]')].map((each) => locator(root, each, 'details'));
+  const active = document.activeElement;
+  const focused = active && active !== root && root.contains(active) ? locator(root, active) : undefined;
+  root.replaceChildren(...nodes);
+  for (const { find, pages } of lists) {
+    for (let page = 1; page < pages; page += 1) find()?.dispatchEvent(new Event('expand'));
+  }
+  disclosures.forEach((find) => find()?.setAttribute('open', ''));
+  if (focused) (focused() ?? root).focus({ preventScroll: true });
+  scrollTo(scrollX, scrollY);
+}

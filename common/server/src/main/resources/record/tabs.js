@@ -1,0 +1,81 @@
+// The tabs of a record: what each one shows, and who sees it.
+
+import { claimsPart } from './claims.js';
+import { consentPart } from './consent.js';
+import { el } from './element.js';
+import { emergencyHistoryPart } from './emergency-history.js';
+import { item } from './entry.js';
+import { historyPart } from './history.js';
+import { appointmentsPart, medicinesPart, newsPart, problemsPart, restPart, vaccinationsPart } from './medical.js';
+import { list, onScreen, part } from './parts.js';
+import { mayRead } from './permissions.js';
+import { refusedPart, waitingPart } from './proposals.js';
+import { readsPart } from './reads.js';
+import { restrictedEntriesPart } from './restricted-entries.js';
+import { resultsPart } from './results.js';
+import { sharingPart } from './sharing.js';
+import { words } from './words.js';
+
+/** @typedef {import('./view.js').View} View */
+
+/**
+ * @typedef {object} Tab
+ * @property {string} id the value of `tab` in the address, and the key of the title in `words.tabs`
+ * @property {(view: View) => boolean} isShown
+ * @property {(view: View) => unknown} render returns nodes, or a promise of them. Arrays may be nested, and empty values
+ *   are skipped. It is called at most once for each view.
+ */
+
+/** @type {(section: string, ...types: string[]) => (view: View) => boolean} */
+const reads = (section, ...types) => ({ record, claims }) => !record.isErased && record.reads(section) && mayRead(claims, ...types);
+
+/** @type {(view: View) => boolean} */
+const hasSummary = ({ record }) => !record.isErased && record.reads('medical');
+
+/** @type {(view: View, title: string, type: string) => unknown} */
+const entriesPart = (view, title, type) => part(title, list(view.record.of(type), (/** @type {import('./view.js').Entry} */ each) => item(each, view), words.noneShown));
+
+/** @param {View} view */
+function summary(view) {
+  const may = (/** @type {string[]} */ ...types) => mayRead(view.claims, ...types);
+  return [
+    el('div', { class: 'columns' },
+      el('div', {}, may('MedicationRequest', 'MedicationStatement') && medicinesPart(view), may('Condition') && problemsPart(view)),
+      !view.isLimited && newsPart(view)),
+    may('Observation') && resultsPart(view), vaccinationsPart(view), may('Appointment') && appointmentsPart(view), waitingPart(view), onScreen(restPart(view)),
+  ];
+}
+
+/**
+ * The access log needs access to the whole record.
+ *
+ * @param {View} view
+ */
+const sharing = (view) => [
+  !view.record.isErased && mayRead(view.claims, 'Consent') && [sharingPart(view), restrictedEntriesPart(view), consentPart(view), emergencyHistoryPart(view)],
+  !view.isLimited && readsPart(view),
+];
+
+/**
+ * The list of rejected changes needs access to the whole record.
+ *
+ * @param {View} view
+ */
+const history = (view) => [!view.record.isErased && [waitingPart(view), !view.isLimited && refusedPart(view)], historyPart(view)];
+
+/**
+ * The first tab that a user sees is the start tab, which is also the one that is printed. A claims desk does not read the
+ * medical section, so it starts on billing.
+ *
+ * @type {Tab[]}
+ */
+export const TABS = [
+  { id: 'summary', isShown: hasSummary, render: summary },
+  { id: 'results', isShown: reads('medical', 'Observation', 'DiagnosticReport'), render: resultsPart },
+  { id: 'medications', isShown: reads('medical', 'MedicationRequest', 'MedicationStatement'), render: medicinesPart },
+  { id: 'documents', isShown: reads('medical', 'DocumentReference'), render: (view) => entriesPart(view, words.tabs.documents, 'DocumentReference') },
+  { id: 'visits', isShown: reads('medical', 'Encounter', 'Appointment'), render: (view) => [entriesPart(view, words.tabs.visits, 'Encounter'), appointmentsPart(view)] },
+  { id: 'billing', isShown: reads('billing', 'Claim', 'ClaimResponse', 'ExplanationOfBenefit', 'PaymentNotice'), render: (view) => [claimsPart(view), !hasSummary(view) && onScreen(restPart(view))] },
+  { id: 'sharing', isShown: (view) => !view.isLimited || mayRead(view.claims, 'Consent'), render: sharing },
+  { id: 'history', isShown: () => true, render: history },
+];
