@@ -18,6 +18,7 @@ import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalGatewayRunner;
 import health.countersign.lab.local.LocalPorts;
+import health.countersign.lab.samples.SampleLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,6 +129,9 @@ public final class UpCommand extends ConsoleCommand {
             description = "YAML file with settings for all gateways, such as mllp.hl7v2.time-zone.")
     private Path gatewaySettings;
 
+    @Option(names = "--samples", description = "Add five invented patients, unless the directory already has them.")
+    private boolean samples;
+
     @Override
     protected int run(Console console) throws Exception {
         boolean separate = processes || copies != 1 || cluster != null;
@@ -160,6 +164,7 @@ public final class UpCommand extends ConsoleCommand {
         try (LocalConsortium local = LocalConsortiumStarter.start(
                         console, new LocalConsortiumSettings(files, ports(), founders), afterStart);
                 gateways) {
+            loadSamples(console, files, local.addresses(), gateways);
             StartupBanner.lines(local).forEach(console::line);
             gateways.lines().forEach(console::line);
             stop.await();
@@ -180,11 +185,20 @@ public final class UpCommand extends ConsoleCommand {
             }
             amend.run();
             gateways.start(withGateway);
+            ProgramAddresses addresses = ProgramAddresses.read(files.addresses());
+            loadSamples(console, files, addresses, gateways);
             programs.lines().forEach(console::line);
-            StartupBanner.lines(files, ProgramAddresses.read(files.addresses())).forEach(console::line);
+            StartupBanner.lines(files, addresses).forEach(console::line);
             gateways.lines().forEach(console::line);
             stop.await();
             console.note("stopping");
+        }
+    }
+
+    private void loadSamples(
+            Console console, ConsortiumDirectoryLayout files, ProgramAddresses addresses, LocalGatewayRunner gateways) {
+        if (samples) {
+            new SampleLoader(console, addresses.services(), gateways.apis()).load(files);
         }
     }
 

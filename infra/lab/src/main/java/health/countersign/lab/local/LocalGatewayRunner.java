@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -156,6 +157,11 @@ public final class LocalGatewayRunner implements AutoCloseable {
 
     public URI api(OrganizationId organization) {
         return URI.create("http://127.0.0.1:" + running.get(organization).port());
+    }
+
+    /** Returns the HTTP address of each running gateway. */
+    public Map<OrganizationId, URI> apis() {
+        return running.keySet().stream().collect(Collectors.toMap(id -> id, this::api));
     }
 
     public int mllpPort(OrganizationId organization) {

@@ -10,9 +10,12 @@ public final class Console {
     private static final Pattern CONTROL_CHARACTERS =
             Pattern.compile("[\\p{Cntrl}\\x80-\\x9f\\u2028-\\u202e\\u2066-\\u2069&&[^\\r\\n\\t]]|\\r(?!\\n)");
 
+    private static final String ERASE_LINE = "\r\033[K";
+
     private final PrintWriter out;
     private final PrintWriter err;
     private final boolean terminal;
+    private boolean showsStatus;
 
     public Console(PrintWriter out, PrintWriter err, boolean terminal) {
         this.out = out;
@@ -37,14 +40,42 @@ public final class Console {
 
     /** Prints one line of the result to standard output. */
     public void line(String text) {
+        clearStatus();
         out.println(sanitize(text));
         out.flush();
     }
 
     /** Prints one diagnostic line to standard error, separate from the result. */
     public void note(String text) {
+        clearStatus();
         err.println(sanitize(text));
         err.flush();
+    }
+
+    /** Returns whether a person is watching the output on a terminal. */
+    public boolean isTerminal() {
+        return terminal;
+    }
+
+    /**
+     * Shows the current activity in one line, which the next output replaces. Without a terminal, this method prints
+     * nothing.
+     */
+    public synchronized void status(String text) {
+        if (terminal) {
+            err.print(ERASE_LINE + sanitize(text));
+            err.flush();
+            showsStatus = true;
+        }
+    }
+
+    /** Removes the line that {@link #status} has shown. */
+    public synchronized void clearStatus() {
+        if (showsStatus) {
+            err.print(ERASE_LINE);
+            err.flush();
+            showsStatus = false;
+        }
     }
 
     /** Returns a progress reporter for a long task. A total of 0 or less means that the total is unknown. */
