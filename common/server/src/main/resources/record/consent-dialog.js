@@ -16,7 +16,7 @@ import { words } from './words.js';
  *
  * @param {Entry} entry
  */
-async function fhirId({ card, type, id }) {
+export async function fhirId({ card, type, id }) {
   const { sha256Hex } = await import('./hashes.js');
   return sha256Hex(`${card} ${type}/${id} 0`).slice(0, 32);
 }

@@ -49,11 +49,23 @@ export function isScopeLimited(claims) {
 export const mayRead = (claims, ...types) => !isScopeLimited(claims) || types.some((type) => permits(claims, type, 'r'));
 
 /**
+ * Returns whether the token has `cards:write`, or a SMART scope that grants it. A token whose scopes the page cannot find
+ * is assumed to have it.
+ *
+ * @param {Claims} claims
+ */
+function hasWriteScope(claims) {
+  const isKnown = scopes(claims).includes('cards:read') || smartScopes(claims).length > 0;
+  return !isKnown || scopes(claims).includes('cards:write')
+    || smartScopes(claims).some(({ type, permissions, query }) => type === '*' && !query && /c.*u/.test(permissions));
+}
+
+/**
  * Returns whether the page offers to correct entries. Corrections use the REST API, which needs `cards:write`.
  *
  * @type {(claims: Claims) => boolean}
  */
-export const mayCorrect = (claims) => !isPatientOrGuardian(claims) && (!isScopeLimited(claims) || scopes(claims).includes('cards:write'));
+export const mayCorrect = (claims) => !isPatientOrGuardian(claims) && hasWriteScope(claims);
 
 /** @type {(claims: Claims) => boolean} */
 export const mayWriteConsents = (claims) => mayCorrect(claims) || (permits(claims, 'Consent', 'c') && permits(claims, 'Consent', 'u'));
