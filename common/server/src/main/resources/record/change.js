@@ -1,18 +1,44 @@
-// What people write here: it counts when the other organizations agree, and what was typed is kept until then.
+// Sends the changes that users make on this page, and shows how the other organizations decide on them.
 
+import { SignatureList } from './editing/signatures.js';
+import { words as editingWords } from './editing/words.js';
 import { el } from './element.js';
-import { button, dialog, failure } from './parts.js';
+import { button, dialog } from './parts.js';
 import { group } from './record.js';
+import { parseExactly, Problem } from './server.js';
 import { words } from './words.js';
 
-/** Proposes entries, new or in a new version. @return where that stands after up to twenty seconds, as `/v1/proposals/{change}` says */
-async function propose({ server, record }, card, resources, reason) {
+/**
+ * A function that submits one change and returns its id. Calling it again does not create a second change.
+ *
+ * @typedef {() => Promise<string>} Submission
+ */
+
+/**
+ * Returns the submission of new entries or new versions. A new version replaces the version that the view shows.
+ *
+ * @returns {Submission}
+ */
+export function submission({ server, record }, card, resources, reason) {
   const known = resources.flatMap(({ resourceType, id }) => record.entries.filter((each) => each.card === card && each.type === resourceType && each.id === id));
   const bases = Object.fromEntries(known.map((each) => [`${each.type}/${each.id}`, each.version]));
-  const body = { reason, bases, entries: resources.map((resource) => ({ resource })) };
-  const { change } = await server.ask(`/v1/cards/${card}/changes`, { method: 'POST', body, headers: { 'idempotency-key': crypto.randomUUID() } });
-  return server.ask(`/v1/proposals/${change}`, { headers: { prefer: 'wait=20' } });
+  const request = { method: 'POST', body: { reason, bases, entries: resources.map((resource) => ({ resource })) }, headers: { 'idempotency-key': crypto.randomUUID() } };
+  return async () => (await server.ask(`/v1/cards/${card}/changes`, request)).change;
 }
+
+export const hasNumbers = (tree) => typeof tree === 'number' || (tree instanceof Object && Object.values(tree).some(hasNumbers));
+
+/** Returns an entry's resource with its numbers as they were signed. The displayed record has lost their trailing zeros. */
+async function signedResource(server, entry) {
+  if (!hasNumbers(entry.resource)) return entry.resource;
+  const { sections } = await server.ask(`/v1/cards/${entry.card}`, { parse: parseExactly });
+  const current = sections[entry.section].entries.find(({ type, id }) => type === entry.type && id === entry.id);
+  if (current?.version !== entry.version) throw Object.assign(new Problem(409), { message: editingWords.stale });
+  return current.resource;
+}
+
+/** Returns the submission of the version that `update` derives from an entry's resource. */
+export const newVersion = async (view, entry, reason, update) => submission(view, entry.card, [update(await signedResource(view.server, entry))], reason);
 
 /** Why the others did not agree; those with the same reasons together. */
 export function reasons(report, consortium) {
@@ -20,20 +46,129 @@ export function reasons(report, consortium) {
   return el('ul', {}, [...why].map(([text, by]) => el('li', {}, words.refusedBy(consortium.names(by.map((each) => each.organization)), text))));
 }
 
-/** Proposes, and tells what became of it in this place. @return whether the others have not refused it */
-export async function write(place, view, card, resources, reason) {
-  place.replaceChildren(el('p', { role: 'status' }, words.saving));
-  try {
-    const report = await propose(view, card, resources, reason);
-    const lost = report.state === 'rejected' || report.state === 'expired';
-    place.replaceChildren(lost
-      ? el('div', { class: 'alarm', role: 'alert' }, el('p', {}, words.refusedNow), el('p', {}, words.outcomes[report.outcome?.code]), reasons(report, view.consortium))
-      : el('p', { role: 'status' }, report.state === 'committed' ? words.saved : words.savedWaits));
-    return !lost;
-  } catch (problem) {
-    place.replaceChildren(failure(problem));
+const alarm = (...content) => el('div', { class: 'alarm', role: 'alert' }, content);
+
+/** The findings with which organizations approved a change. */
+const remarks = ({ approvals }, consortium) => approvals.flatMap(({ organization, remarks: findings }) => findings
+  .map((finding) => el('p', { class: 'notice' }, words.remark(consortium.name(organization), finding.sentence || finding.code))));
+
+/**
+ * Shows in `place` each signature of a submitted change as it arrives, and then the outcome. A change that is still
+ * pending after twenty seconds is followed for as long as `place` is displayed.
+ *
+ * @param {() => void} onPending is called if the change is still pending after twenty seconds
+ * @returns {Promise<'committed' | 'pending' | 'refused'>}
+ */
+export async function follow(place, view, change, onPending = () => {}) {
+  const { server, consortium } = view;
+  const signatures = new SignatureList(view, change);
+  const status = el('p', { role: 'status' }, words.saving);
+  place.replaceChildren(signatures.element, status);
+  const decided = signatures.watch();
+  // The change has been submitted, so a failure to read its report must not look like a failure to save.
+  const readReport = () => server.ask(`/v1/proposals/${change}`, { headers: { prefer: 'wait=20' } }).catch(() => null);
+  let report = await readReport();
+  if (!report?.final) {
+    status.textContent = words.savedWaits;
+    onPending();
+    if (await decided) report = await readReport();
+  }
+  if (!report?.final) return 'pending';
+  if (report.replacedBy) return follow(place, view, report.replacedBy, onPending);
+  signatures.show(report);
+  if (report.state === 'committed') {
+    status.textContent = words.saved;
+    status.className = 'right';
+    place.append(...remarks(report, consortium));
+    return 'committed';
+  }
+  status.replaceWith(alarm(el('p', {}, words.refusedNow), el('p', {}, words.outcomes[report.outcome?.code]), reasons(report, consortium)));
+  return 'refused';
+}
+
+/** Whether a failed request may have reached the service, and may have created the change. */
+const isUncertain = (problem) => problem.status === 0 || [500, 502, 504].includes(problem.status) || problem.code === 'idempotency-running';
+
+function notSaved(problem, isUnknown) {
+  if (!(problem instanceof Problem)) console.error(problem);
+  const cause = problem.detail ? el('p', { lang: 'en' }, problem.detail) : el('p', {}, problem instanceof Problem ? problem.message : words.failed.other);
+  return alarm(el('p', {}, isUnknown ? editingWords.unknownOutcome : editingWords.notSaved), cause);
+}
+
+/** Returns the trimmed values of a form by name, or null after it has pointed out an invalid one. */
+function validValues(form, check) {
+  const texts = [...new FormData(form)].filter(([, value]) => typeof value === 'string');
+  const values = Object.fromEntries(texts.map(([name, value]) => [name, value.trim()]));
+  const errors = check(values);
+  for (const control of form.querySelectorAll('[name]')) {
+    control.setCustomValidity(control.required && values[control.name] === '' ? editingWords.errors.required : errors[control.name] || '');
+  }
+  return form.reportValidity() ? values : null;
+}
+
+/**
+ * Opens a form that submits one change. The form keeps its input if the change is refused, and opens again if the user
+ * had closed it by then. Closing the form after a submission refreshes the record.
+ *
+ * @param {import('./view.js').View} view
+ * @param {object} options
+ * @param {string} options.title
+ * @param {unknown} options.fields
+ * @param {(values: Record<string, string>) => Submission | Promise<Submission>} options.prepare
+ * @param {(values: Record<string, string>) => Record<string, string | false>} [options.check] returns a message for each invalid field
+ * @param {string} [options.submit] the label of the submit button
+ * @param {() => void} [options.onSaved] is called once the change is pending or committed
+ */
+export function changeDialog(view, { title, fields, prepare, check = () => ({}), submit = words.save, onSaved = () => {} }) {
+  const controls = el('fieldset', {}, fields);
+  const place = el('div', { class: 'outcome' });
+  const save = el('button', { type: 'submit' }, submit);
+  const close = button(words.close, () => { if (mayClose()) box.close(); });
+  /** The submission whose outcome is open or unknown. Its fields stay locked, so that a retry sends the same change. */
+  let current = null;
+  let [isSent, isWarned] = [false, false];
+
+  function mayClose() {
+    if (current || isWarned || ![...form.querySelectorAll('textarea')].some((each) => each.value.trim())) return true;
+    isWarned = true;
+    place.replaceChildren(el('p', { class: 'notice', role: 'alert' }, editingWords.unsaved));
     return false;
   }
+
+  async function send(values) {
+    try {
+      current ??= await prepare(values);
+      isSent = true;
+      const outcome = await follow(place, view, await current(), onSaved);
+      if (outcome === 'refused') current = null;
+      return outcome !== 'refused';
+    } catch (problem) {
+      if (!isUncertain(problem)) current = null;
+      place.replaceChildren(notSaved(problem, current !== null));
+      return false;
+    }
+  }
+
+  async function onsubmit(event) {
+    event.preventDefault();
+    const values = save.disabled ? null : current ? {} : validValues(form, check);
+    if (!values) return;
+    [controls.disabled, save.disabled] = [true, true];
+    place.replaceChildren(el('p', { role: 'status' }, words.saving));
+    close.focus();
+    if (await send(values)) onSaved();
+    else {
+      [controls.disabled, save.disabled] = [current !== null, false];
+      if (!box.open) document.body.appendChild(box).showModal();
+    }
+    close.scrollIntoView({ block: 'nearest' });
+  }
+
+  const oninput = () => form.querySelectorAll('[name]').forEach((control) => control.setCustomValidity(''));
+  const form = el('form', { class: 'change', onsubmit, oninput }, controls, place, el('p', { class: 'buttons' }, save, close));
+  const box = dialog(title, form);
+  box.addEventListener('cancel', (event) => { if (event.target === box && !mayClose()) event.preventDefault(); });
+  box.addEventListener('close', () => { if (isSent) view.refresh(); });
 }
 
 const CERTAINTY = { Condition: 'condition-ver-status', AllergyIntolerance: 'allergyintolerance-verification' };
@@ -49,15 +184,12 @@ export function mistaken(resource) {
 /** A button that marks an entry as entered in error, after a question. A person cannot be. */
 export function correctMistake(entry, view) {
   if (entry.type === 'Patient' || !(entry.resource.status || CERTAINTY[entry.type])) return null;
-  return button(words.mistake, () => {
-    const place = el('div', {});
-    const yes = button(words.mistakeYes, async () => {
-      yes.disabled = true;
-      yes.disabled = await write(place, view, entry.card, [mistaken(entry.resource)], 'entered in error');
-    });
-    const box = dialog(words.mistake, el('p', {}, words.mistakeAsk(view.record.title(entry))), place,
-      el('p', { class: 'buttons' }, yes, button(words.close, () => { box.close(); if (yes.disabled) view.refresh(); })));
-  });
+  return button(words.mistake, () => changeDialog(view, {
+    title: words.mistake,
+    fields: el('p', {}, words.mistakeAsk(view.record.title(entry))),
+    submit: words.mistakeYes,
+    prepare: () => newVersion(view, entry, 'entered in error', mistaken),
+  }));
 }
 
 /** What somebody typed and has not saved yet, in this tab. */
@@ -65,29 +197,20 @@ const draft = (entry) => `countersign.record.draft ${entry.card} ${entry.id}`;
 
 /** A form for phone number and email address of a person. */
 export function correctContact(entry, view) {
-  const { resource } = entry;
-  const current = (system) => resource.telecom?.find((each) => each.system === system)?.value ?? '';
+  const current = (system) => entry.resource.telecom?.find((each) => each.system === system)?.value ?? '';
   const typed = JSON.parse(sessionStorage.getItem(draft(entry)) ?? '{}');
-  const input = (system, type) => el('input', { name: system, type, autocomplete: 'off', value: typed[system] ?? current(system) });
+  const oninput = () => sessionStorage.setItem(draft(entry), JSON.stringify({ phone: phone.value, email: email.value }));
+  const input = (system, type) => el('input', { name: system, type, autocomplete: 'off', value: typed[system] ?? current(system), oninput });
   const [phone, email] = [input('phone', 'tel'), input('email', 'email')];
-  const place = el('div', {});
-  const save = el('button', { type: 'submit' }, words.save);
-  const form = el('form', {
-    oninput: () => sessionStorage.setItem(draft(entry), JSON.stringify({ phone: phone.value, email: email.value })),
-    onsubmit: async (event) => {
-      event.preventDefault();
-      save.disabled = true;
-      const telecom = [phone, email].reduce((all, each) => replace(all, each.name, each.value.trim()), resource.telecom ?? []);
-      const { telecom: before, ...rest } = resource;
-      const taken = await write(place, view, entry.card, [telecom.length ? { ...rest, telecom } : rest], 'contact corrected');
-      if (taken) sessionStorage.removeItem(draft(entry));
-      save.disabled = taken;
-    },
-  }, el('label', {}, words.phone, phone), el('label', {}, words.email, email), place, el('p', { class: 'buttons' }, save, button(words.close, () => {
-    box.close();
-    if (save.disabled) view.refresh();
-  })));
-  const box = dialog(words.contact, form);
+  changeDialog(view, {
+    title: words.contact,
+    fields: [el('label', {}, words.phone, phone), el('label', {}, words.email, email)],
+    prepare: (values) => newVersion(view, entry, 'contact corrected', ({ telecom: before = [], ...rest }) => {
+      const telecom = ['phone', 'email'].reduce((all, system) => replace(all, system, values[system]), before);
+      return telecom.length ? { ...rest, telecom } : rest;
+    }),
+    onSaved: () => sessionStorage.removeItem(draft(entry)),
+  });
 }
 
 /** The same contacts with another value for the first one of a system; without a value that one is gone. */

@@ -1,10 +1,10 @@
 // Corrects what an entry says, value by value, and proposes it again: the answer to a refusal.
 
-import { write } from './change.js';
+import { changeDialog, hasNumbers, submission } from './change.js';
 import { el } from './element.js';
-import { button, dialog } from './parts.js';
 import { isRawMessage, title } from './resource.js';
 import { field } from './said.js';
+import { exactNumber, parseExactly } from './server.js';
 import { words } from './words.js';
 
 /** Names, codes and links are for programs; whoever must change these knows FHIR. */
@@ -21,37 +21,38 @@ export function values(tree, path = []) {
 
 /** The same tree with other values; what nobody touched is as it was. */
 export function corrected(tree, changes) {
-  const copy = structuredClone(tree);
-  for (const { path, value } of changes) {
-    const holder = path.slice(0, -1).reduce((place, key) => place[key], copy);
-    holder[path.at(-1)] = value;
-  }
-  return copy;
+  const set = (node, [key, ...rest], value) => Object.assign(Array.isArray(node) ? [...node] : { ...node }, { [key]: rest.length ? set(node[key], rest, value) : value });
+  return changes.reduce((node, { path, value }) => set(node, path, value), tree);
 }
 
 const label = (path) => path.filter((key) => !/^\d+$/.test(key)).map(field).join(' › ');
 
+/** Returns the control for one value. Its `changes` are empty if the user left the value alone. */
 function input({ path, value }) {
-  const type = { number: 'number', boolean: 'checkbox' }[typeof value] ?? 'text';
-  const box = el('input', { type, autocomplete: 'off', step: type === 'number' && 'any', required: type === 'number', value: type === 'checkbox' ? null : value, checked: value === true });
-  const read = () => ({ number: Number(box.value), boolean: box.checked }[typeof value] ?? box.value.trim());
-  return { row: el('label', {}, label(path), box), change: () => ({ path, value: read() }) };
+  const isFlag = typeof value === 'boolean';
+  const isNumber = typeof value === 'number';
+  const box = el(String(value).includes('\n') ? 'textarea' : 'input', {
+    type: isFlag && 'checkbox', autocomplete: 'off', checked: value === true,
+    ...isNumber && { inputmode: 'decimal', required: true, pattern: '-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+\\-]?\\d+)?' },
+  });
+  if (!isFlag) box.value = value;
+  const initial = box.value;
+  const read = () => (isFlag ? box.checked : isNumber ? exactNumber(box.value) : box.value.trim());
+  const isChanged = () => (isFlag ? box.checked !== value : box.value !== initial);
+  return { row: el('label', {}, label(path), box), changes: () => (isChanged() ? [{ path, value: read() }] : []) };
 }
 
 /** @param report of a change that was not accepted, with its entries */
 export function answerRefusal(report, view) {
-  const entries = report.entries.map(({ resource }) => ({ resource, inputs: isRawMessage(resource) ? [] : values(resource).map(input) }));
-  const place = el('div', {});
-  const send = el('button', { type: 'submit' }, words.sendAgain);
-  const form = el('form', { onsubmit: async (event) => {
-    event.preventDefault();
-    send.disabled = true;
-    const resources = entries.map(({ resource, inputs }) => corrected(resource, inputs.map((each) => each.change())));
-    send.disabled = await write(place, view, report.card, resources, 'corrected after a refusal');
-  } }, entries.map(({ resource, inputs }) => el('fieldset', {}, el('legend', {}, title(resource)), inputs.map((each) => each.row))),
-  place, el('p', { class: 'buttons' }, send, button(words.close, () => {
-    box.close();
-    if (send.disabled) view.refresh();
-  })));
-  const box = dialog(words.answer, form);
+  const inputs = report.entries.map(({ resource }) => (isRawMessage(resource) ? [] : values(resource).map(input)));
+  changeDialog(view, {
+    title: words.answer,
+    submit: words.sendAgain,
+    fields: report.entries.map(({ resource }, index) => el('fieldset', {}, el('legend', {}, title(resource)), inputs[index].map((each) => each.row))),
+    prepare: async () => {
+      const { entries } = hasNumbers(report.entries) ? await view.server.ask(`/v1/proposals/${report.change}`, { parse: parseExactly }) : report;
+      const resources = entries.map(({ resource }, index) => corrected(resource, inputs[index].flatMap((each) => each.changes())));
+      return submission(view, report.card, resources, 'corrected after a refusal');
+    },
+  });
 }

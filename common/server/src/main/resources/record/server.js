@@ -1,5 +1,6 @@
 // Asks the organization's service, by its public /v1 and /fhir alone.
 
+import { words as editingWords } from './editing/words.js';
 import { language, words } from './words.js';
 
 /** Requests that a service refuses while it starts are asked again so many times, a second apart. */
@@ -24,18 +25,63 @@ export class Problem extends Error {
 
 export const sleep = (millis) => new Promise((done) => { setTimeout(done, millis); });
 
+/**
+ * Wraps the text of a JSON number, so that a request keeps its precision: in FHIR, 1.10 and 1.1 differ.
+ *
+ * @param {string} text
+ */
+export function exactNumber(text) {
+  if (String(Number(text)) === text) return Number(text);
+  if (!JSON.rawJSON) throw Object.assign(new Problem(400), { message: editingWords.oldBrowser });
+  return JSON.rawJSON(text);
+}
+
+/** Parses JSON whose numbers must be sent back exactly as they were received. */
+export const parseExactly = (text) => JSON.parse(text, (key, value, context) => (
+  typeof value === 'number' ? exactNumber(context?.source ?? `${value}.0`) : value));
+
 export class Server {
+  #revisions = new WeakMap();
+
   /** @param access has the token, and is told when it is refused */
   constructor(access) {
     this.access = access;
     this.purpose = null;
   }
 
-  /** The JSON that a path answers, such as `/v1/cards`. */
-  async ask(path, { method = 'GET', body, headers = {} } = {}) {
+  /**
+   * The JSON that a path answers, such as `/v1/cards`.
+   *
+   * @param {string} path
+   * @param {{method?: string, body?: unknown, headers?: Record<string, string>, signal?: AbortSignal, parse?: (text: string) => any}} options
+   * @returns {Promise<any>}
+   */
+  async ask(path, { parse = JSON.parse, ...options } = {}) {
+    const response = await this.send(path, options);
+    const text = await response.text().catch(() => { throw new Problem(0); });
+    try {
+      const body = parse(text);
+      this.#revisions.set(body, response.headers.get('card-revision'));
+      return body;
+    } catch (problem) {
+      throw problem instanceof Problem ? problem : new Problem(500);
+    }
+  }
+
+  /** Returns the revision of a card that `ask` returned, or null if the service reports none. */
+  revisionOf(card) { return this.#revisions.get(card) ?? null; }
+
+  /**
+   * Sends a request and returns the successful response. Fails with a `Problem` otherwise.
+   *
+   * @param {string} path
+   * @param {{method?: string, body?: unknown, headers?: Record<string, string>, signal?: AbortSignal}} options
+   * @returns {Promise<Response>}
+   */
+  async send(path, { method = 'GET', ...options } = {}) {
     for (let left = TRIES; ; left -= 1) {
       try {
-        return await this.#once(path, method, body, headers);
+        return await this.#once(path, { method, ...options });
       } catch (problem) {
         if (!problem.isPassing || problem.status !== 503 || method !== 'GET' || left === 0) throw problem;
         await sleep(1000);
@@ -43,18 +89,17 @@ export class Server {
     }
   }
 
-  async #once(path, method, body, headers) {
+  async #once(path, { method, body, headers, signal }) {
     const token = await this.access.token();
-    const request = { method, cache: 'no-store', headers: { accept: 'application/json', 'accept-language': language, ...headers } };
+    const request = { method, signal, cache: 'no-store', headers: { accept: 'application/json', 'accept-language': language, ...headers } };
     if (token) request.headers.authorization = `Bearer ${token}`;
     if (this.purpose) request.headers['x-purpose-of-use'] = this.purpose;
     if (body) Object.assign(request, { body: JSON.stringify(body), headers: { ...request.headers, 'content-type': 'application/json' } });
     const address = new URL(path.replace(/^\//, ''), BASE);
     if (WITH_ENTRIES.test(path)) address.searchParams.set('attachments', 'signed');
-    const answer = await fetch(address, request).catch(() => { throw new Problem(0); });
-    const said = await answer.json().catch(() => null);
-    if (answer.status === 401) this.access.refused();
-    if (!answer.ok || said === null) throw new Problem(answer.ok ? 500 : answer.status, said);
-    return said;
+    const response = await fetch(address, request).catch(() => { throw new Problem(0); });
+    if (response.status === 401) this.access.refused();
+    if (!response.ok) throw new Problem(response.status, await response.json().catch(() => null));
+    return response;
   }
 }

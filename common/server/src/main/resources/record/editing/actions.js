@@ -1,0 +1,72 @@
+// The buttons that add or change clinical entries. The forms behind them are loaded on the first click.
+
+import { button, dialog, failure } from '../parts.js';
+import { mayWrite, writeTarget } from './target.js';
+import { words } from './words.js';
+
+/** @typedef {import('../view.js').Entry} Entry */
+/** @typedef {import('../view.js').View} View */
+/** @typedef {'allergy' | 'problem' | 'medication' | 'vital' | 'note' | 'file'} Kind */
+
+const STOPPABLE = ['active', 'on-hold', 'intended', 'unknown'];
+const RESOLVABLE = ['active', 'recurrence', 'relapse', 'inactive', 'remission'];
+
+/** @type {(concept: any) => string[]} */
+const codes = (concept) => [concept?.coding ?? []].flat().map((coding) => coding?.code);
+
+/** @type {(entry: Entry) => boolean} */
+const isStoppable = ({ type, resource }) => ['MedicationRequest', 'MedicationStatement'].includes(type)
+  && STOPPABLE.includes(resource.status) && resource.doNotPerform !== true;
+
+/** @type {(entry: Entry) => boolean} */
+const isResolvable = ({ type, resource }) => type === 'Condition'
+  && !codes(resource.verificationStatus).some((code) => ['refuted', 'entered-in-error'].includes(code))
+  && (!resource.clinicalStatus || codes(resource.clinicalStatus).some((code) => RESOLVABLE.includes(code)));
+
+/**
+ * @param {string} label
+ * @param {(forms: typeof import('./forms.js')) => void} open
+ * @param {Record<string, string>} attributes
+ */
+function formButton(label, open, attributes = {}) {
+  let isLoading = false;
+  return button(label, async () => {
+    if (isLoading) return;
+    isLoading = true;
+    try {
+      open(await import('./forms.js'));
+    } catch (problem) {
+      const box = dialog(label, failure(problem), button(words.close, () => box.close()));
+    }
+    isLoading = false;
+  }, { class: 'edit', ...attributes });
+}
+
+/**
+ * Returns a button that adds an entry, or null if this user cannot add entries to this record.
+ *
+ * @param {View} view
+ * @param {Kind} kind
+ * @returns {HTMLElement | null}
+ */
+export function addButton(view, kind) {
+  const target = writeTarget(view);
+  return target ? formButton(words.add[kind], (forms) => forms.openAddForm(kind, view, target)) : null;
+}
+
+/**
+ * Returns the buttons that stop a medication or resolve a problem. The entry may be another organization's.
+ *
+ * @param {Entry} entry
+ * @param {View} view
+ * @returns {HTMLElement[]}
+ */
+export function entryActions(entry, view) {
+  const action = (isStoppable(entry) && 'stop') || (isResolvable(entry) && 'resolve');
+  if (!action || !mayWrite(view, entry.card)) return [];
+  /** @type {Entry[]} */
+  const pending = view.record.unconfirmed;
+  if (pending.some(({ card, type, id }) => card === entry.card && type === entry.type && id === entry.id)) return [];
+  const name = `${words.actions[action]}: ${view.record.title(entry)}`;
+  return [formButton(words.actions[action], (forms) => forms.openStatusForm(action, entry, view), { 'aria-label': name })];
+}

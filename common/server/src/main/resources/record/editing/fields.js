@@ -1,0 +1,54 @@
+// The labeled controls of the forms.
+
+import { el } from '../element.js';
+import { words } from './words.js';
+
+/** @typedef {keyof typeof words.fields} FieldName */
+/** @typedef {Record<string, string | number | boolean>} Attributes */
+
+/** @type {(name: FieldName, attributes: Attributes, control: HTMLElement) => HTMLElement} */
+const labeled = (name, { required }, control) => el('label', {},
+  words.fields[name], required && el('span', { 'aria-hidden': 'true' }, ' *'), control);
+
+/**
+ * @param {FieldName} name
+ * @param {Attributes} attributes
+ */
+export const input = (name, attributes = {}) => labeled(name, attributes, el('input', { name, type: 'text', autocomplete: 'off', ...attributes }));
+
+/**
+ * A text field for a number. A field of the type `number` would silently turn "37,5" into 375 in an English browser.
+ *
+ * @param {FieldName} name
+ * @param {Attributes} attributes
+ */
+export const decimal = (name, attributes = {}) => input(name, { inputmode: 'decimal', ...attributes });
+
+/**
+ * @param {FieldName} name
+ * @param {Attributes} attributes
+ */
+export const textArea = (name, attributes = {}) => labeled(name, attributes, el('textarea', { name, rows: 2, ...attributes }));
+
+/** @param {FieldName} name */
+export const checkbox = (name) => el('label', { class: 'choice' }, el('input', { name, type: 'checkbox' }), ' ', words.fields[name]);
+
+/**
+ * A list whose first option is selected. Start with the empty value to make the user choose.
+ *
+ * @param {FieldName} name
+ * @param {string[]} values
+ * @param {Attributes} attributes
+ */
+export function select(name, values, attributes = {}) {
+  /** @type {Record<string, string>} */
+  const labels = words.options;
+  return labeled(name, attributes, el('select', { name, ...attributes }, values.map((value) => el('option', { value }, labels[value] ?? value))));
+}
+
+/**
+ * Places controls side by side.
+ *
+ * @param {HTMLElement[]} controls
+ */
+export const row = (...controls) => el('div', { class: 'field-row' }, controls);

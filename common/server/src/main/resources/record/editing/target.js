@@ -1,0 +1,33 @@
+// Decides whether the user can write clinical entries, and to which of a patient's linked cards.
+
+import { mayCorrect } from '../permissions.js';
+
+/** @typedef {import('../view.js').Entry} Entry */
+/** @typedef {import('../view.js').View} View */
+
+/** The flags of a card on which the service rejects new entries. */
+const READ_ONLY_FLAGS = ['sharing-paused', 'excluded', 'opted-out', 'emergency-ended'];
+
+/** @type {(view: View, card: string) => boolean} */
+export const mayWrite = ({ claims, consortium, record }, card) => mayCorrect(claims)
+  && consortium.writes(record.organization, 'medical') && record.isOwn(card)
+  && !READ_ONLY_FLAGS.some((flag) => record.cardsWithFlag(flag).includes(card));
+
+/**
+ * Returns the Patient that new entries refer to, or undefined if no card accepts them. The Patient in the banner is
+ * preferred. If linked cards contradict each other, only the opened card qualifies, because the other one may be
+ * another person's.
+ *
+ * @param {View} view
+ * @returns {Entry | undefined}
+ */
+export function writeTarget(view) {
+  const { record } = view;
+  const isContradictory = record.cardsWithFlag('link-contradictory').length > 0;
+  /** @type {Entry[]} */
+  const patients = record.of('Patient');
+  const writable = patients.filter(({ card }) => mayWrite(view, card)
+    && (!isContradictory || card === record.cards[0].card));
+  const shown = record.patient;
+  return writable.find((patient) => patient === shown) ?? writable[0];
+}
