@@ -27,6 +27,19 @@ function recordAddress() {
   return query.toString();
 }
 
+const brand = (name) => el('p', { class: 'brand' }, el('img', { src: 'icon.svg', alt: '', width: 28, height: 28 }), name);
+
+/** Shows who is signed in, with the choice of language and the sign-out button. */
+function account(access) {
+  const { name, preferred_username: username, email, sub } = access.claims;
+  const user = [name, username, email, sub].find((each) => typeof each === 'string' && each);
+  const languageButton = ([code, title]) => button(title, () => { speak(code); location.reload(); }, { lang: code });
+  return [
+    user && el('p', { class: 'user', title: user }, el('small', {}, words.signedInAs), ' ', user),
+    el('p', { class: 'account' }, others.map(languageButton), button(words.signOut, () => access.signOut())),
+  ].filter(Boolean);
+}
+
 class Page {
   constructor(access, server, consortium, organization) {
     Object.assign(this, { access, server, consortium, organization });
@@ -43,15 +56,14 @@ class Page {
   }
 
   head() {
-    const next = ([code, name]) => button(name, () => { speak(code); location.reload(); }, { lang: code });
     const isStaffWithFullAccess = !this.isPatient && !this.isLimited;
     top.replaceChildren(
       el('a', { class: 'skip', href: '#main' }, words.skip),
-      el('p', {}, el('img', { src: 'icon.svg', alt: '', width: 28, height: 28 }), this.consortium.name(this.organization)),
-      el('nav', {}, isGuardian(this.access.claims) && link(words.guardianPatients, ''), !this.isPatient && link(words.find, ''),
+      brand(this.consortium.name(this.organization)),
+      el('nav', { 'aria-label': words.mainMenu }, isGuardian(this.access.claims) && link(words.guardianPatients, ''), !this.isPatient && link(words.find, ''),
         isStaffWithFullAccess && link(words.duplicates, '?duplicates'), button(words.print, () => print()),
-        isStaffWithFullAccess && button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card))),
-        others.map(next), button(words.signOut, () => this.access.signOut())),
+        isStaffWithFullAccess && button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card)), { class: 'urgent' })),
+      ...account(this.access),
       this.emergency ? el('p', { class: 'alarm', role: 'alert' }, words.emergencyOn(this.emergency.reason), ' ', button(words.emergencyEnd, () => this.turn(null))) : '',
     );
   }
@@ -136,12 +148,12 @@ class Page {
 /** Asks for a token where the organization has no sign-in page. */
 function needToken(access, why) {
   const token = el('input', { type: 'password', autocomplete: 'off', required: true });
-  return el('section', {}, el('h1', {}, words.needsToken), el('p', {}, why),
+  return el('section', { class: 'narrow' }, el('h1', {}, words.needsToken), el('p', {}, why),
     el('form', { onsubmit: (event) => { event.preventDefault(); access.take(token.value); location.reload(); } },
       el('label', {}, words.token, token), el('button', { type: 'submit' }, words.signIn)));
 }
 
-const signedOut = (access) => el('section', {}, el('h1', {}, words.signedOut), access.signedOut === 'idle' && el('p', {}, words.signedOutIdle),
+const signedOut = (access) => el('section', { class: 'narrow' }, el('h1', {}, words.signedOut), access.signedOut === 'idle' && el('p', {}, words.signedOutIdle),
   el('p', { class: 'buttons' }, button(words.signIn, () => location.reload())));
 
 /** What was read stays on the page when the sign-in ends, and the page says so. */
@@ -153,6 +165,7 @@ function expired(access) {
 
 async function begin() {
   document.documentElement.lang = language;
+  top.replaceChildren(brand('Countersign'));
   const settings = await new Server({ token: () => null }).ask('/record/settings.json');
   const access = new Access(settings.signIn, () => expired(access));
   try {
@@ -167,7 +180,7 @@ async function begin() {
     return;
   }
   // A user without the necessary role gets no further than this, and must be able to sign out.
-  top.replaceChildren(el('nav', {}, button(words.signOut, () => access.signOut())));
+  top.replaceChildren(brand('Countersign'), ...account(access));
   const server = new Server(access);
   new Page(access, server, new Consortium(...await charter((path) => server.ask(path))), settings.organization);
 }

@@ -1,36 +1,21 @@
-// Finds a patient by name, birth date or number; people whose cards are joined are one.
+// The patient search. Linked records are listed as one patient.
 
 import { el } from './element.js';
 import { joining } from './join.js';
-import { failure, link, quiet } from './parts.js';
+import { button, failure, link, quiet } from './parts.js';
+import { invalidDate, searches } from './patient-query.js';
 import { gaps } from './person.js';
+import { isLinkHolder } from './record.js';
 import { called, day } from './said.js';
 import { words } from './words.js';
 
 const COUNT = 50;
+const RECENT = [['_sort', '-_lastUpdated']];
 /** Nobody knows a patient by one. */
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /** Marks a Patient that records the decision that its card and the referenced Patient are different people. */
 const DIFFERENT_PERSON = 'https://countersign.health/different-person';
-
-/** A date as people write it, as FHIR has it: 1980, 1980-02-03, 3.2.1980, 2/3/1980. */
-export function date(text) {
-  const two = (part) => part.padStart(2, '0');
-  if (/^(19|20)\d\d(-\d\d){0,2}$/.test(text)) return text;
-  const [, d, m, y] = text.match(/^(\d\d?)\.(\d\d?)\.(\d{4})$/) ?? [];
-  if (y) return `${y}-${two(m)}-${two(d)}`;
-  const [, month, date, year] = text.match(/^(\d\d?)\/(\d\d?)\/(\d{4})$/) ?? [];
-  return year && `${year}-${two(month)}-${two(date)}`;
-}
-
-/** The searches that one line of text can mean. */
-export function searches(text) {
-  const all = text.trim().split(/\s+/).map((word) => [date(word) ? 'birthdate' : 'name', date(word) ?? word]);
-  const wishes = [all];
-  if (/\d/.test(text) && !all.some(([name]) => name === 'birthdate')) wishes.push([['identifier', text.trim()]]);
-  return wishes.map((wish) => new URLSearchParams([...wish, ['_revinclude', 'Patient:link'], ['_count', COUNT]]).toString());
-}
 
 /**
  * People, each with all their Patients. Cards are joined if both say so: two resources name the same two Patients.
@@ -60,13 +45,13 @@ export function people(found, others) {
   return all;
 }
 
-/** Asks for all that the text can mean. @return people, and the codes of what may be missing among them */
-async function search(server, text) {
-  const bundles = await Promise.all(searches(text).map((query) => server.ask(`/fhir/Patient?${query}`)));
+/** Runs searches and merges their results. @return the patients, and the codes of the flags that may hide others */
+async function search(server, queries) {
+  const bundles = await Promise.all(queries.map((query) => server.ask(`/fhir/Patient?${new URLSearchParams([...query, ['_revinclude', 'Patient:link'], ['_count', COUNT]])}`)));
   const entries = bundles.flatMap((each) => each.entry ?? []);
   const of = (mode) => [...new Map(entries.filter((each) => each.search?.mode === mode).map(({ resource }) => [resource.id ?? resource, resource])).values()];
   return {
-    people: people(of('match'), of('include')),
+    people: people(of('match').filter((each) => !isLinkHolder(each)), [...of('include'), ...of('match').filter(isLinkHolder)]),
     missing: [...new Set(of('outcome').flatMap((each) => each.issue).map((issue) => issue.details?.coding?.[0]?.code))],
     isCut: bundles.some((each) => each.link?.some((to) => to.relation === 'next')),
   };
@@ -91,28 +76,46 @@ const row = (patients) => {
     linkedOthers(patients).map((other) => el('div', {}, `${words.linkedTo}: `, link(described(other), `?patient=${encodeURIComponent(other.id)}`))));
 };
 
-/** @param remember keeps what was looked for, so that the way back leads to the same list */
+function resultList(view, found, { count, none, again }) {
+  const choices = found.people.map(([patient]) => [patient, described(patient)]);
+  return [
+    found.missing.length > 0 && el('p', { class: 'alarm' }, `${words.notCompleteSearch}: ${gaps(found.missing).join('; ')}.`),
+    found.people.length > 0 ? [quiet(count(found.people.length)), el('ul', { class: 'patients' }, found.people.map(row))] : none,
+    choices.length > 1 && !view.isLimited && joining(view, choices, again),
+    found.isCut && quiet(words.tooMany),
+  ];
+}
+
+/**
+ * Returns the search page. Recent patients are listed only on request, because each listed patient gets an entry in the
+ * access log.
+ *
+ * @param last the text of the previous search, or the empty string if it listed the recent patients
+ * @param remember stores that text, so that the Back button returns to the same list
+ */
 export function findPart(view, last, remember) {
-  const results = el('div', { role: 'status' });
+  const results = el('div', { role: 'status', class: 'search-results' });
   const input = el('input', { type: 'search', autocomplete: 'off', spellcheck: 'false', 'aria-describedby': 'who-hint', value: last ?? '' });
-  const begin = async () => {
-    if (!input.value.trim()) return;
-    remember(input.value);
-    results.replaceChildren(quiet(words.wait));
+  const browse = () => el('p', { class: 'buttons' }, button(words.browse, () => { input.value = ''; input.focus(); begin(''); }));
+  const begin = async (text) => {
+    remember(text);
+    // A slow response fills its own element, which a later search has replaced by then.
+    const place = el('div', {}, quiet(words.wait));
+    results.replaceChildren(place);
+    const show = (...nodes) => place.replaceChildren(el('div', {}, nodes));
+    const again = () => begin(text);
+    const labels = text ? { count: words.foundSome, none: [el('p', {}, el('strong', {}, words.nobody)), quiet(words.searchAdvice), browse()] }
+      : { count: words.recentPatients, none: quiet(words.noPatients) };
     try {
-      const found = await search(view.server, input.value);
-      results.replaceChildren(...[
-        found.missing.length ? el('p', { class: 'alarm' }, `${words.notCompleteSearch}: ${gaps(found.missing).join('; ')}.`) : null,
-        quiet(found.people.length ? words.foundSome(found.people.length) : words.nobody),
-        el('ul', {}, found.people.map(row)),
-        found.people.length > 1 && !view.isLimited ? joining(view, found.people.map(([patient]) => [patient, described(patient)]), begin) : null,
-        found.isCut ? quiet(words.tooMany) : null].filter(Boolean));
+      if (invalidDate(text)) show(el('p', { class: 'alarm' }, words.invalidDate(invalidDate(text))));
+      else show(resultList(view, await search(view.server, text ? searches(text) : [RECENT]), { ...labels, again }));
     } catch (problem) {
-      results.replaceChildren(failure(problem, begin));
+      show(failure(problem, again));
     }
   };
-  const form = el('form', { role: 'search', onsubmit: (event) => { event.preventDefault(); begin(); } },
+  const form = el('form', { role: 'search', onsubmit: (event) => { event.preventDefault(); if (input.value.trim()) begin(input.value.trim()); } },
     el('label', {}, words.who, input), el('button', { type: 'submit' }, words.search), el('small', { id: 'who-hint' }, words.whoHint));
-  if (last) begin();
-  return el('section', {}, el('h1', {}, words.find), form, results);
+  if (last === undefined) results.append(browse());
+  else begin(last);
+  return el('section', { class: 'search' }, el('h1', {}, words.find), form, results);
 }

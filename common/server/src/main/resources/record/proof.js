@@ -16,7 +16,7 @@ const asker = (view) => (path) => view.server.ask(path);
 const isRight = (steps) => steps.every((step) => step.ok);
 
 const shown = (steps, consortium) => el('ul', { class: 'differences' }, steps.map(({ step, ok, who }) => el('li', {},
-  `${ok ? '✓' : '✕'} ${words.steps[step]}${who.length ? `: ${consortium.names(who)}` : ''}`)));
+  `${ok ? '✓' : `✕ ${words.stepFailed}`} ${words.steps[step]}${who.length ? `: ${consortium.names(who)}` : ''}`)));
 
 /**
  * A button that is replaced by the findings of its check. What could not be checked is never reported as correct.

@@ -71,7 +71,7 @@ export class RecordFrame {
   #closed = new AbortController();
   /** Holds the notices that outlast a redraw. */
   #notices = el('div', { class: 'notices' });
-  #refreshFailure = el('div', { class: 'notices' });
+  #refreshFailure = el('div', { class: 'notices refresh-failure' });
   #printCopy = el('div', { class: 'print-only' });
   #bannerSize = new ResizeObserver(([{ target }]) => document.documentElement.style.setProperty('--banner-height', `${target.getBoundingClientRect().height}px`));
   /** Numbers the reads, so that a slow response cannot replace a newer one. */
