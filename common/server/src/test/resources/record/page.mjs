@@ -11,9 +11,10 @@ import { differences, story } from './difference.js';
 import { compare } from './duplicates.js';
 import { corrected, values } from './edit.js';
 import { cardIn, lacks } from './emergency.js';
-import { date, linkedOthers, people, searches } from './find.js';
+import { linkedOthers, people } from './find.js';
 import { news, rest } from './medical.js';
 import { findOriginal, textOf } from './original.js';
+import { date, invalidDate, searches } from './patient-query.js';
 import { mayWriteConsents } from './permissions.js';
 import { age, gaps } from './person.js';
 import { readers } from './reads.js';
@@ -53,9 +54,12 @@ test('a date is found however it is written, and a day is the same everywhere', 
 });
 
 test('a text with a number can be a name or a number', () => {
-  assert.match(searches('Anna Miller 3.2.1980')[0], /^name=Anna&name=Miller&birthdate=1980-02-03&/);
+  assert.deepEqual(searches('Anna Miller 3.2.1980'), [[['name', 'Anna'], ['name', 'Miller,Anna Miller,Anna-Miller'], ['birthdate', '1980-02-03']]]);
   assert.equal(searches('Miller 1980').length, 1);
-  assert.match(searches('MRN 7')[1], /^identifier=MRN\+7&/);
+  assert.deepEqual(searches('MRN 7')[1], [['identifier', 'MRN 7']]);
+  assert.deepEqual(searches('2024-17').at(-1), [['identifier', '2024-17']]);
+  assert.deepEqual(searches(' , '), []);
+  assert.deepEqual(['Miller 31.2.1980', 'Miller 13/1/1980', 'Miller 29.2.1980'].map(invalidDate), ['31.2.1980', '13/1/1980', undefined]);
 });
 
 test('people are one if both of their cards say so', () => {
@@ -104,7 +108,7 @@ test('new is what came after the visit before the last one', () => {
 test('joined cards are one record, and one that cannot be read is missed', () => {
   const record = new Record([card([medicine(5)]), card([{ ...medicine(10), id: 'n' }], [], 'second')], 1);
   assert.equal(record.of('MedicationRequest').length, 2);
-  assert.deepEqual(gaps(record.flags.map((each) => each.code)), ['another card of this person could not be read']);
+  assert.deepEqual(gaps(record.flags.map((each) => each.code)), ['a linked record could not be loaded']);
 });
 
 test('what is entered in error is not in the record, in the way of its type', () => {
