@@ -63,6 +63,20 @@ class AuthSettingsTest {
     }
 
     @Test
+    void publishesOnlyScopesAndClientAuthenticationThatTheCapabilitiesImply() throws Exception {
+        AuthSettings settings = read("jwks: keys.json, smart: {token-endpoint: 'https://login.example/token', "
+                + "capabilities: [client-confidential-asymmetric, context-standalone-patient]}");
+
+        assertThat(SmartConfiguration.of(settings).orElseThrow().document())
+                .containsEntry("token_endpoint_auth_methods_supported", List.of("private_key_jwt"))
+                .containsEntry("token_endpoint_auth_signing_alg_values_supported", List.of("RS384", "ES384"))
+                .extractingByKey("scopes_supported")
+                .asInstanceOf(LIST)
+                .contains("launch/patient")
+                .doesNotContain("openid", "launch", "offline_access");
+    }
+
+    @Test
     void omitsAuthorizationEndpointIfOnlySystemsGetTokens() throws Exception {
         AuthSettings settings = read("jwks: keys.json, smart: {token-endpoint: 'https://login.example/token'}");
 
