@@ -29,18 +29,24 @@ import java.util.TreeSet;
  * the key file must be accessible only to its owner.
  */
 public final class LocalTokenIssuer {
-    static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
+    /** How long a token is valid, unless {@link #withLifetime} says otherwise. */
+    public static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
     /** The default scopes of patients and guardians. */
     public static final Set<String> PATIENT_SCOPES = Set.of("patient/*.read", "patient/Consent.cu");
 
     private final String issuer;
     private final IssuerKeyPair key;
     private final InstantSource clock;
+    private final Duration lifetime;
+    private final Map<String, String> userClaims;
 
-    private LocalTokenIssuer(String issuer, IssuerKeyPair key, InstantSource clock) {
+    private LocalTokenIssuer(
+            String issuer, IssuerKeyPair key, InstantSource clock, Duration lifetime, Map<String, String> userClaims) {
         this.issuer = issuer;
         this.key = key;
         this.clock = clock;
+        this.lifetime = lifetime;
+        this.userClaims = Map.copyOf(userClaims);
     }
 
     /**
@@ -51,7 +57,17 @@ public final class LocalTokenIssuer {
      * @throws IOException if the file cannot be read or created, or if other users can read it
      */
     public static LocalTokenIssuer loadOrCreate(Path keyFile, String issuer, InstantSource clock) throws IOException {
-        return new LocalTokenIssuer(issuer, IssuerKeyPair.loadOrCreate(keyFile), clock);
+        return new LocalTokenIssuer(issuer, IssuerKeyPair.loadOrCreate(keyFile), clock, TOKEN_LIFETIME, Map.of());
+    }
+
+    /** Returns a copy whose tokens are valid for the given time. */
+    public LocalTokenIssuer withLifetime(Duration validFor) {
+        return new LocalTokenIssuer(issuer, key, clock, validFor, userClaims);
+    }
+
+    /** Returns a copy whose tokens also have claims that describe the user, such as {@code name}. */
+    public LocalTokenIssuer withUserClaims(Map<String, String> claims) {
+        return new LocalTokenIssuer(issuer, key, clock, lifetime, claims);
     }
 
     String keyId() {
@@ -70,18 +86,18 @@ public final class LocalTokenIssuer {
         Files.move(draft, jwksFile, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Issues a token that is valid for ten minutes. */
+    /** Issues a token for one audience. */
     public String issue(String audience, OrganizationId organization, String subject, Set<String> scopes) {
         return issue(Set.of(audience), organization, subject, scopes);
     }
 
-    /** Issues a token for several audiences that is valid for ten minutes. */
+    /** Issues a token for several audiences. */
     public String issue(Set<String> audiences, OrganizationId organization, String subject, Set<String> scopes) {
         return sign(claims(audiences, organization, subject, scopes));
     }
 
     /**
-     * Issues an access token for a patient, valid for ten minutes. The token allows only two things: reading that
+     * Issues an access token for a patient. The token allows only two things: reading that
      * patient's record, and writing the Consents in that record.
      *
      * @param patient the id of the Patient resource
@@ -90,14 +106,14 @@ public final class LocalTokenIssuer {
         return issueToPatient(audience, organization, patient, PATIENT_SCOPES);
     }
 
-    /** Issues a patient's token with the given scopes, which is valid for ten minutes. */
+    /** Issues a patient's token with the given scopes. */
     public String issueToPatient(String audience, OrganizationId organization, String patient, Set<String> scopes) {
         Map<String, Object> claims = new HashMap<>(claims(Set.of(audience), organization, patient, scopes));
         claims.put("patient", patient);
         return sign(claims);
     }
 
-    /** Issues a token with which {@code subject} acts for the given patients. It is valid for ten minutes. */
+    /** Issues a token with which {@code subject} acts for the given patients. */
     public String issueToGuardian(
             String audience,
             OrganizationId organization,
@@ -122,7 +138,7 @@ public final class LocalTokenIssuer {
                 "organization", organization.value(),
                 "scope", String.join(" ", new TreeSet<>(scopes)),
                 "iat", now.getEpochSecond(),
-                "exp", now.plus(TOKEN_LIFETIME).getEpochSecond());
+                "exp", now.plus(lifetime).getEpochSecond());
     }
 
     private String sign(Map<String, Object> claims) {
@@ -130,7 +146,9 @@ public final class LocalTokenIssuer {
                 .type(JOSEObjectType.JWT)
                 .keyID(key.id())
                 .build();
-        JWSObject token = new JWSObject(header, new Payload(claims));
+        Map<String, Object> payload = new HashMap<>(userClaims);
+        payload.putAll(claims);
+        JWSObject token = new JWSObject(header, new Payload(payload));
         try {
             token.sign(new ECDSASigner(key.privateKey(), Curve.P_256));
             return token.serialize();

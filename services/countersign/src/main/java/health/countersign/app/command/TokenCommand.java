@@ -12,10 +12,14 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.SmartScope;
+import health.countersign.platform.settings.Settings;
+import health.countersign.platform.settings.SettingsException;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -28,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "token",
         description = {
-            "Prints an access token for an organization, valid for ten minutes.",
+            "Prints an access token for an organization.",
             "By default, the token is valid for the organization's own programs. With --at, it is valid"
                     + " for another organization's service. Anyone who can read the consortium directory can"
                     + " create tokens. For a consortium on several machines, use an OIDC provider."
@@ -38,7 +42,9 @@ import picocli.CommandLine.Parameters;
             "  curl -H \"Authorization: Bearer $(countersign token clinic)\" \\",
             "      http://127.0.0.1:8082/v1/cards",
             "  countersign token billing-office --at hospital-a",
-            "  countersign token clinic --scope user/Patient.rs",
+            "  countersign token clinic --scope user/Patient.rs --lifetime 1h",
+            "  countersign token clinic --patient 123 \\",
+            "      --scope 'patient/Observation.rs?category=laboratory'",
             "  countersign token clinic --subject mary \\",
             "      --guardian-of 123=2031-05-01T00:00:00Z"
         },
@@ -48,6 +54,12 @@ import picocli.CommandLine.Parameters;
             "3:No consortium has been started in the directory."
         })
 public final class TokenCommand extends ConsoleCommand {
+    /** The longest lifetime that a service accepts by default (the issuer setting {@code max-lifetime}). */
+    private static final Duration MAX_LIFETIME = Duration.ofHours(2);
+
+    /** The value of {@code --lifetime}, which has the same syntax as a duration in a settings file. */
+    public record Lifetime(Duration value) {}
+
     @Mixin
     private DirectoryOption directory;
 
@@ -70,8 +82,10 @@ public final class TokenCommand extends ConsoleCommand {
     @Option(
             names = "--scope",
             paramLabel = "SCOPE",
-            description = "Scope of the token, such as cards:read or user/Patient.rs. May be repeated. Default: all"
-                    + " scopes of staff, or those of a patient.")
+            split = "\\s+",
+            hideParamSyntax = true,
+            description = "Scope of the token, such as cards:read or user/Patient.rs. May be repeated, or be a list"
+                    + " with spaces. Default: all scopes of staff, or those of a patient.")
     private Set<String> scopes = new TreeSet<>();
 
     @Option(
@@ -87,20 +101,31 @@ public final class TokenCommand extends ConsoleCommand {
                     + " 123=2031-05-01T00:00:00Z. May be repeated.")
     private List<String> guardianOf = new ArrayList<>();
 
+    @Option(
+            names = "--lifetime",
+            paramLabel = "DURATION",
+            defaultValue = "10m",
+            description = "How long the token is valid, from 1s to 2h (default: ${DEFAULT-VALUE}).")
+    private String lifetime;
+
     @Override
     protected int run(Console console) {
-        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(directory.files());
+        LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(directory.files()).withLifetime(parseLifetime());
         OrganizationId id = directory.member("ORGANIZATION", organization);
         ArgumentCheck.requireOneOf(
                 "--scope",
                 scopes.stream()
                         .filter(scope -> SmartScope.parse(scope).isEmpty())
+                        .filter(scope -> !LocalTokenScopes.SMART_CONTEXT.contains(scope))
                         .toList(),
                 new TreeSet<>(LocalTokenScopes.ALL));
         OrganizationId at = service == null ? id : directory.member("--at", service);
         if (patient != null || !guardianOf.isEmpty()) {
-            console.line(patientOrGuardianToken(issuer, at));
+            console.line(patientOrGuardianToken(console, issuer, at));
         } else {
+            if (scopes.stream().anyMatch(TokenCommand::isPatientScope)) {
+                console.note("patient/ scopes permit nothing without --patient or --guardian-of");
+            }
             Set<String> granted = scopes.isEmpty() ? LocalTokenScopes.ALL : scopes;
             console.line(
                     service == null ? issuer.token(id, subject, granted) : issuer.tokenAt(at, id, subject, granted));
@@ -108,13 +133,35 @@ public final class TokenCommand extends ConsoleCommand {
         return ExitCode.OK;
     }
 
+    private Duration parseLifetime() {
+        String error = "--lifetime: '%s' is not a duration from 1s to 2h, such as 90s, 30m or 1h".formatted(lifetime);
+        Duration parsed;
+        try {
+            parsed = Settings.of(Lifetime.class, Map.of("value", lifetime)).value();
+        } catch (SettingsException | ArithmeticException invalid) {
+            throw CommandFailure.usage(error, invalid);
+        }
+        if (parsed.toSeconds() < 1 || parsed.compareTo(MAX_LIFETIME) > 0) {
+            throw CommandFailure.usage(error);
+        }
+        return parsed;
+    }
+
+    private static boolean isPatientScope(String scope) {
+        return scope.startsWith("patient/");
+    }
+
     /** Issues a token that has only {@code patient/} scopes, so that {@code --scope} cannot make it a staff token. */
-    private String patientOrGuardianToken(LocalKeyTokenIssuer issuer, OrganizationId at) {
+    private String patientOrGuardianToken(Console console, LocalKeyTokenIssuer issuer, OrganizationId at) {
         if (patient != null && !guardianOf.isEmpty()) {
             throw CommandFailure.usage("use either --patient or --guardian-of, not both");
         }
         Set<String> chosen =
-                scopes.stream().filter(scope -> scope.startsWith("patient/")).collect(Collectors.toSet());
+                scopes.stream().filter(TokenCommand::isPatientScope).collect(Collectors.toSet());
+        scopes.stream()
+                .filter(scope -> !chosen.contains(scope))
+                .forEach(
+                        scope -> console.note("ignored %s: this token can have only patient/ scopes".formatted(scope)));
         Set<String> granted = chosen.isEmpty() ? LocalTokenIssuer.PATIENT_SCOPES : chosen;
         return patient != null
                 ? issuer.patientToken(at, patient, granted)

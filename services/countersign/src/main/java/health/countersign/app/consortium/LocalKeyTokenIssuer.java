@@ -7,13 +7,15 @@ import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.operations.WallClock;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
  * Issues access tokens with a key from the local consortium directory. Anyone who can read that directory can issue
- * tokens for its organizations.
+ * tokens for its organizations. By default, a token is valid for ten minutes.
  */
 public final class LocalKeyTokenIssuer {
     static final String ISSUER = "countersign-laptop";
@@ -51,8 +53,18 @@ public final class LocalKeyTokenIssuer {
         }
     }
 
+    /** Returns a copy whose tokens are valid for the given time. */
+    public LocalKeyTokenIssuer withLifetime(Duration lifetime) {
+        return new LocalKeyTokenIssuer(files, issuer.withLifetime(lifetime));
+    }
+
+    /** Returns a copy whose tokens also have claims that describe the user, such as {@code name}. */
+    public LocalKeyTokenIssuer withUserClaims(Map<String, String> claims) {
+        return new LocalKeyTokenIssuer(files, issuer.withUserClaims(claims));
+    }
+
     /**
-     * Issues an access token that is valid for ten minutes and is accepted by the organization's own programs. If all
+     * Issues an access token that is accepted by the organization's own programs. If all
      * organizations share one notification service, that service also accepts the token.
      */
     public String token(OrganizationId organization, String subject, Set<String> scopes) {
@@ -65,7 +77,7 @@ public final class LocalKeyTokenIssuer {
     }
 
     /**
-     * Issues a ten-minute access token that only one organization's service accepts.
+     * Issues an access token that only one organization's service accepts.
      *
      * @param service the organization whose service accepts the token
      * @param organization the caller's organization, which can differ from {@code service}
@@ -74,7 +86,7 @@ public final class LocalKeyTokenIssuer {
         return issuer.issue(Set.of(audiences().service(service)), organization, subject, scopes);
     }
 
-    /** Issues a ten-minute token for the notification service that users of this machine connect to. */
+    /** Issues a token for the notification service that users of this machine connect to. */
     public String notificationToken(OrganizationId organization, String subject, Set<String> scopes) {
         return issuer.issue(Set.of(audiences().notification()), organization, subject, scopes);
     }

@@ -16,5 +16,9 @@ public final class LocalTokenScopes {
     public static final Set<String> ALL =
             Set.of(READ, WRITE, CITE, READS, ERASE, REQUEST_EMERGENCY, AUDIT, SubscriptionsApi.SCOPE);
 
+    /** The SMART App Launch scopes that request an identity, a patient or a refresh token instead of data. */
+    public static final Set<String> SMART_CONTEXT =
+            Set.of("openid", "fhirUser", "profile", "launch/patient", "offline_access", "online_access");
+
     private LocalTokenScopes() {}
 }

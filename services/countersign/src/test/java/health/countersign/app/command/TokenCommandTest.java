@@ -19,6 +19,9 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TokenCommandTest {
     @TempDir
@@ -54,12 +57,44 @@ class TokenCommandTest {
         run("--guardian-of a").is(ExitCode.USAGE, "a Patient id and a time");
     }
 
+    @Test
+    void acceptsTheScopesOfAnAppAndReportsThoseWithoutEffect() {
+        assertThat(claims("--scope openid\tfhirUser\tuser/*.rs").getString("scope"))
+                .isEqualTo("fhirUser openid user/*.rs");
+        assertThat(claims("--patient a --scope user/*.rs --scope patient/Condition.rs")
+                        .getString("scope"))
+                .isEqualTo("patient/Condition.rs");
+        run("--patient a --scope user/*.rs").is(ExitCode.OK, "ignored user/*.rs");
+        run("--scope patient/*.rs").is(ExitCode.OK, "permit nothing without --patient");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--subject a, 600", "--lifetime 90s, 90", "--patient a --lifetime 2h, 7200"})
+    void tokenHasTheChosenLifetime(String options, long seconds) {
+        JsonObject claims = claims(options);
+
+        assertThat(claims.getLong("exp") - claims.getLong("iat")).isEqualTo(seconds);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3600", "0s", "121m", "soon", "999999999999999999d"})
+    void rejectsLifetimeThatNoServiceAccepts(String lifetime) {
+        run("--lifetime " + lifetime).is(ExitCode.USAGE, "not a duration from 1s to 2h");
+    }
+
     private CommandResult run(String options) {
         return CommandResult.runAt(directory, "token clinic --dir @ " + options);
     }
 
     private JsonObject claims(String options) {
-        String payload = run(options).ok().text().strip().split("\\.", -1)[1];
+        String payload = run(options)
+                .ok()
+                .text()
+                .lines()
+                .filter(line -> line.startsWith("eyJ"))
+                .findFirst()
+                .orElseThrow()
+                .split("\\.", -1)[1];
         return new JsonObject(new String(Base64.getUrlDecoder().decode(payload), StandardCharsets.UTF_8));
     }
 }
