@@ -1,6 +1,7 @@
 package health.countersign.lab.local;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -91,6 +92,9 @@ class LocalIdentityProviderIT {
             callers.add(context.request().getHeader("authorization"));
             context.json(new JsonObject(folder.consortium().tree()));
         });
+        router.get("/fhir/Patient/amy")
+                .handler(context -> context.json(
+                        json("{resourceType: 'Patient', id: 'amy', name: [{family: 'Baxter', given: ['Amy']}]}")));
         HttpServer server =
                 await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
         service = URI.create("http://127.0.0.1:" + server.actualPort());
@@ -116,6 +120,45 @@ class LocalIdentityProviderIT {
             page.navigate(identityProvider.link(CLINIC).toString());
             assertThat(page.getByRole(AriaRole.SEARCHBOX)).isVisible();
         }
+    }
+
+    @Test
+    void linksSwitchOneTabBetweenStaffAndPatient() {
+        try (Chromium chromium = Chromium.start()) {
+            Page page = chromium.page(Chromium.WIDE);
+            assertThat(signIn(page, identityProvider.link(CLINIC)).getString("name"))
+                    .isEqualTo(System.getProperty("user.name"));
+
+            JsonObject patient = signIn(page, identityProvider.patientLink(CLINIC, "amy", "tab=sharing&card=1"));
+            assertThat(patient.getMap())
+                    .containsEntry("patient", "amy")
+                    .containsEntry("name", "Amy Baxter")
+                    .containsEntry("scope", "patient/*.read patient/Consent.cu");
+            assertThat(page.url()).isEqualTo(service + "/record/?tab=sharing&card=1");
+
+            assertThat(signIn(page, identityProvider.link(CLINIC)).getMap()).doesNotContainKey("patient");
+        }
+    }
+
+    private static JsonObject signIn(Page page, URI link) {
+        return claims(page.waitForRequest("**/v1/consortium", () -> page.navigate(link.toString()))
+                .headerValue("authorization"));
+    }
+
+    @Test
+    void refreshTokenOfAPatientRenewsOnlyThatPatientsAccess() throws Exception {
+        String cookies = cookies(get(identityProvider.patientLink(CLINIC, "amy", ""), ""));
+        String refreshToken = new JsonObject(token(code(cookies), VERIFIER).body()).getString("refresh_token");
+        String request = "grant_type=refresh_token&refresh_token=";
+
+        JsonObject renewed = new JsonObject(post(request + refreshToken).body());
+
+        assertThat(claims(renewed.getString("access_token")).getString("patient"))
+                .isEqualTo("amy");
+        assertThat(post(request + refreshToken.replace("amy:", "bob:")).statusCode())
+                .isEqualTo(400);
+        assertThat(post(request + refreshToken.replace("amy:", "")).statusCode())
+                .isEqualTo(400);
     }
 
     @Test
@@ -185,10 +228,7 @@ class LocalIdentityProviderIT {
     @Test
     void dashboardUsesTheOrganizationOfTheLink() throws Exception {
         HttpResponse<String> entered = get(identityProvider.dashboardLink(CLINIC), "");
-        String cookies = entered.headers().allValues("set-cookie").stream()
-                .map(cookie -> cookie.replaceFirst(";.*", ""))
-                .collect(Collectors.joining("; "));
-        HttpResponse<String> authorized = authorize(DASHBOARD + "/", cookies);
+        HttpResponse<String> authorized = authorize(DASHBOARD + "/", cookies(entered));
 
         assertThat(entered.headers().firstValue("location")).contains(DASHBOARD + "/");
         String code = authorized.headers().firstValue("location").orElseThrow().replaceAll(".*code=|&.*", "");
@@ -211,8 +251,18 @@ class LocalIdentityProviderIT {
                 .isEqualTo(403);
     }
 
+    private static String cookies(HttpResponse<String> response) {
+        return response.headers().allValues("set-cookie").stream()
+                .map(cookie -> cookie.replaceFirst(";.*", ""))
+                .collect(Collectors.joining("; "));
+    }
+
     private String code() throws Exception {
-        String address = authorize(service + "/record/", cookie())
+        return code(cookie());
+    }
+
+    private String code(String cookies) throws Exception {
+        String address = authorize(service + "/record/", cookies)
                 .headers()
                 .firstValue("location")
                 .orElseThrow();

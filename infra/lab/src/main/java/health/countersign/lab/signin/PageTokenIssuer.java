@@ -1,0 +1,81 @@
+package health.countersign.lab.signin;
+
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.domain.OrganizationId;
+import health.countersign.lab.signin.Grant.PageGrant;
+import health.countersign.platform.auth.LocalTokenIssuer;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Issues the tokens of the record page and the dashboard. Their keys are in the consortium directory, so users stay
+ * signed in across restarts.
+ */
+final class PageTokenIssuer {
+    private final Vertx vertx;
+    private final LocalKeyTokenIssuer tokens;
+    private final SignInSecret secret;
+    private final SignInAddresses addresses;
+    private final PersonLookup people;
+
+    PageTokenIssuer(
+            Vertx vertx,
+            LocalKeyTokenIssuer tokens,
+            SignInSecret secret,
+            SignInAddresses addresses,
+            PersonLookup people) {
+        this.vertx = vertx;
+        this.tokens = tokens;
+        this.secret = secret;
+        this.addresses = addresses;
+        this.people = people;
+    }
+
+    /** Returns the token response for a grant. */
+    Future<JsonObject> issue(PageGrant grant) {
+        OrganizationId organization = grant.organization();
+        Future<String> token = grant.patient()
+                .map(patient -> patientToken(organization, patient))
+                .orElseGet(() -> staffToken(organization));
+        return token.map(issued -> new JsonObject()
+                .put("access_token", issued)
+                .put("token_type", "Bearer")
+                .put("expires_in", LocalTokenIssuer.TOKEN_LIFETIME.toSeconds())
+                .put("refresh_token", grant.patient().map(id -> id + ":").orElse("") + secret.derive(purpose(grant))));
+    }
+
+    /** Returns the grant for which a refresh token was issued. */
+    Optional<PageGrant> findByRefreshToken(String token) {
+        int separator = token.indexOf(':');
+        Optional<String> patient = separator < 0 ? Optional.empty() : Optional.of(token.substring(0, separator));
+        return addresses.organizations().stream()
+                .map(organization -> new PageGrant(organization, patient))
+                .filter(grant -> secret.matches(token.substring(separator + 1), purpose(grant)))
+                .findFirst();
+    }
+
+    private static String purpose(PageGrant grant) {
+        return "refresh " + grant.organization()
+                + grant.patient().map(id -> " " + id).orElse("");
+    }
+
+    private Future<String> staffToken(OrganizationId organization) {
+        Person user = Person.localUser();
+        return vertx.executeBlocking(() -> tokens.withUserClaims(Map.of("name", user.name()))
+                .token(organization, user.subject(), LocalTokenScopes.ALL));
+    }
+
+    /** Issues a patient's token even if the Patient cannot be read, because the page then explains the problem. */
+    private Future<String> patientToken(OrganizationId organization, String patient) {
+        String reference = "Patient/" + patient;
+        return people.self(organization, patient)
+                .map(Person::name)
+                .otherwise(reference)
+                .map(name -> tokens.withUserClaims(Map.of("name", name, "fhirUser", reference)))
+                .compose(issuer -> vertx.executeBlocking(() -> issuer.patientToken(organization, patient)));
+    }
+}
