@@ -58,6 +58,10 @@ export class Access {
     if (given) {
       this.take(given);
       history.replaceState(null, '', location.pathname + location.search);
+    } else if (location.hash === '#sign-in') { // the identity provider's session has changed to another user
+      sessionStorage.clear();
+      this.signedOut = null;
+      history.replaceState(null, '', location.pathname + location.search);
     } else if (query.has('state') && (query.has('code') || query.has('error'))) {
       await this.#finish(query);
     }
