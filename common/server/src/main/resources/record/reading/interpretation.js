@@ -1,0 +1,94 @@
+// Decides whether a result is abnormal. The laboratory's own interpretation takes precedence over the reference range.
+
+import { codesIn, formatConcept, formatConcepts, formatDuration, formatRange, formatUnit, haveSameUnit, HL7, SNOMED } from './datatypes.js';
+import { distinct, join, lookup, many, textOf } from './json.js';
+import { terms } from './words.js';
+
+/** @typedef {import('./json.js').Json} Json */
+/** @typedef {'critical' | 'abnormal' | undefined} Severity */
+
+const SYSTEMS = [`${HL7}v3-ObservationInterpretation`, `${HL7}v2-0078`, ''];
+const CRITICAL = ['HH', 'LL', 'AA'];
+const ABNORMAL = ['H', 'L', 'HU', 'LU', 'H>', 'L<', 'A', '>', '<', 'POS', 'DET', 'RR', 'WR', 'R', 'NS', 'SYN-R', 'EX', 'HX', 'LX', 'CAR'];
+const NORMAL = ['N', 'NEG', 'ND', 'NR', 'S', 'SYN-S'];
+
+/** @type {Record<string, string>} */
+const SNOMED_SEXES = { 248153007: 'male', 248152002: 'female' };
+
+/** @type {(severities: Severity[]) => Severity} */
+export const worst = (severities) => severities.find((each) => each === 'critical') ?? severities.find(Boolean);
+
+/**
+ * Formats a reference range with the labels that say for whom and for what it applies.
+ *
+ * @type {(range: Json) => string}
+ */
+export function formatReferenceRange(range) {
+  const age = formatRange(range.age, formatDuration);
+  const labels = join(', ', [formatConcept(range.type), formatConcepts(range.appliesTo), age && terms.age(age)]);
+  return join(' ', [distinct([formatRange(range), textOf(range.text)]).join(', '), labels && `(${labels})`]);
+}
+
+/** @type {(range: Json, patient: Json) => boolean} */
+function isForOtherSex(range, patient) {
+  const sexes = [...codesIn(range.appliesTo, SNOMED).map((code) => lookup(SNOMED_SEXES, code)), ...codesIn(range.appliesTo, `${HL7}administrative-gender`)].filter(Boolean);
+  return sexes.length > 0 && ['male', 'female'].includes(patient?.gender) && !sexes.includes(patient.gender);
+}
+
+/**
+ * Returns the reference ranges that can apply to the patient.
+ *
+ * @type {(result: Json, patient: Json) => Json[]}
+ */
+export const applicableRanges = (result, patient) => many(result.referenceRange).filter((range) => !isForOtherSex(range, patient));
+
+/**
+ * Returns a limit of a reference range as a number, or NaN if it cannot be compared with the quantity.
+ *
+ * @type {(limit: Json, quantity: Json) => number}
+ */
+export const comparableLimit = (limit, quantity) => (typeof limit?.value === 'number' && (!formatUnit(limit) || haveSameUnit(limit, quantity)) ? limit.value : NaN);
+
+/**
+ * A value such as "< 5" lies outside a range only if every value that it stands for does.
+ *
+ * @type {(quantity: Json, range: Json) => string}
+ */
+function compare(quantity, range) {
+  const { value } = quantity;
+  const comparator = textOf(quantity.comparator);
+  const [low, high] = [range.low, range.high].map((limit) => comparableLimit(limit, quantity));
+  if (!comparator.startsWith('<') && (value > high || (value === high && comparator === '>'))) return terms.aboveRange;
+  return !comparator.startsWith('>') && (value < low || (value === low && comparator === '<')) ? terms.belowRange : '';
+}
+
+/**
+ * Compares a value with its ranges. With several ranges, the value is flagged only if all of them agree.
+ *
+ * @type {(result: Json, patient: Json) => string}
+ */
+function rangeVerdict(result, patient) {
+  const quantity = result.valueQuantity ?? { value: result.valueInteger };
+  if (typeof quantity.value !== 'number') return '';
+  const verdicts = new Set(applicableRanges(result, patient).filter((range) => range.low || range.high).map((range) => compare(quantity, range)));
+  return verdicts.size === 1 ? [...verdicts][0] : '';
+}
+
+/**
+ * Interprets an Observation or one of its components.
+ *
+ * @type {(result: Json, patient: Json) => {text: string, severity: Severity}}
+ */
+export function interpret(result, patient) {
+  const concepts = many(result.interpretation);
+  const codes = codesIn(concepts, ...SYSTEMS);
+  const texts = concepts.flatMap((concept) => {
+    const known = codesIn(concept, ...SYSTEMS).map((code) => lookup(terms.interpretations, code)).filter(Boolean);
+    return known.length > 0 ? known : formatConcept(concept);
+  });
+  /** @type {(list: string[]) => boolean} */
+  const isAnyOf = (list) => codes.some((code) => list.includes(code));
+  const verdict = isAnyOf([...CRITICAL, ...ABNORMAL, ...NORMAL]) ? '' : rangeVerdict(result, patient);
+  const isAbnormal = isAnyOf(ABNORMAL) || Boolean(verdict);
+  return { text: distinct([...texts, verdict]).join(', '), severity: (isAnyOf(CRITICAL) && 'critical') || (isAbnormal ? 'abnormal' : undefined) };
+}

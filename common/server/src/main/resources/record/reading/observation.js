@@ -1,0 +1,145 @@
+// Reads an Observation, and groups the results of each test into a series.
+
+import { codesIn, formatChoice, formatConcept, formatNumber, formatPeriod, formatQuantity, formatReference, haveSameUnit, HL7, LOINC, SNOMED, systemOf } from './datatypes.js';
+import { formatReferenceRange, interpret, worst } from './interpretation.js';
+import { choice, distinct, join, many, textOf } from './json.js';
+import { clinicalDate, clinicalInstant, formatDateTime } from './time.js';
+import { referenceTitle } from './title.js';
+import { terms } from './words.js';
+
+/** @typedef {import('./json.js').Json} Json */
+/** @typedef {import('./reading.js').Context} Context */
+/** @typedef {import('./reading.js').Findings} Findings */
+
+const SYSTOLIC = '8480-6';
+const DIASTOLIC = '8462-4';
+
+/** The LOINC codes of FHIR's vital signs profiles, for Observations without a category. */
+const VITAL_SIGNS = ['85353-1', '9279-1', '8867-4', '2708-6', '59408-5', '8310-5', '8302-2', '9843-4', '29463-7', '39156-5', '85354-9', '55284-4', SYSTOLIC, DIASTOLIC];
+
+/** @type {(observation: Json) => 'vital-signs' | 'laboratory' | 'other'} */
+export function categoryOf(observation) {
+  const categories = codesIn(observation.category, `${HL7}observation-category`, '');
+  if (categories.includes('laboratory')) return 'laboratory';
+  return categories.includes('vital-signs') || codesIn(observation.code, LOINC).some((code) => VITAL_SIGNS.includes(code)) ? 'vital-signs' : 'other';
+}
+
+/** @type {(result: Json) => string} */
+function formatOwnValue(result) {
+  const absent = formatConcept(result.dataAbsentReason);
+  const value = formatChoice(result, 'value');
+  return join(', ', [value, absent && (value ? absent : terms.noValueBecause(absent))]);
+}
+
+/** @type {(components: Json[]) => string} */
+function formatBloodPressure(components) {
+  const [systolic, diastolic] = [SYSTOLIC, DIASTOLIC].map((code) => components.find((each) => codesIn(each.code, LOINC).includes(code))?.valueQuantity);
+  const isPlain = components.length === 2 && [systolic, diastolic].every((each) => typeof each?.value === 'number' && !each.comparator) && haveSameUnit(systolic, diastolic);
+  return isPlain ? `${formatNumber(systolic.value)}/${formatQuantity(diastolic)}` : '';
+}
+
+/**
+ * Formats the value of an Observation with those of its components.
+ *
+ * @type {(observation: Json) => string}
+ */
+export function formatResult(observation) {
+  const components = many(observation.component);
+  const parts = formatBloodPressure(components) || join('; ', components.map((each) => join(': ', [formatConcept(each.code), formatOwnValue(each) || terms.noValue])));
+  const members = many(observation.hasMember).length;
+  return join('; ', [formatOwnValue(observation), parts]) || (members > 0 ? terms.panel(members) : terms.noValue);
+}
+
+/**
+ * Interprets an Observation together with its components.
+ *
+ * @type {(observation: Json, patient: Json) => ReturnType<typeof interpret>}
+ */
+export function interpretResult(observation, patient) {
+  // The ranges of a fetus or a donor do not depend on the patient's sex.
+  const subject = observation.focus ? undefined : patient;
+  const own = interpret(observation, subject);
+  const parts = many(observation.component).map((each) => ({ name: formatConcept(each.code), ...interpret(each, subject) }));
+  return {
+    text: join('; ', [own.text, ...parts.filter((each) => each.text).map((each) => join(': ', [each.name, each.text]))]),
+    severity: worst([own, ...parts].map((each) => each.severity)),
+  };
+}
+
+/** @type {(observation: Json) => string} */
+export const formatReferenceRanges = (observation) => join('; ', [
+  ...many(observation.referenceRange).map(formatReferenceRange),
+  ...many(observation.component).filter((each) => each.referenceRange)
+    .map((each) => join(': ', [formatConcept(each.code), join('; ', many(each.referenceRange).map(formatReferenceRange))])),
+]);
+
+/** @type {(observation: Json) => string} */
+export const formatResultTime = (observation) => (observation.effectivePeriod ? formatPeriod(observation.effectivePeriod, formatDateTime) : formatDateTime(clinicalDate(observation)));
+
+/** @type {(observation: Json, context: Context) => Findings} */
+export function readObservation(observation, context) {
+  const { text, severity } = interpretResult(observation, context.patient);
+  const focus = distinct(many(observation.focus).map((each) => referenceTitle(each, observation, context) || formatReference(each) || '?')).join(', ');
+  const ranges = formatReferenceRanges(observation);
+  return {
+    group: categoryOf(observation),
+    severity,
+    labels: [focus && terms.focus(focus), formatConcept(observation.bodySite)],
+    details: [formatResult(observation), text, formatResultTime(observation), ranges && terms.referenceRange(ranges)],
+  };
+}
+
+/**
+ * Returns a key that is equal for results of the same test, subject and body site. A standard code takes precedence over
+ * a local one, because two laboratories can use one local code for different tests.
+ *
+ * @type {(observation: Json) => string}
+ */
+function seriesKey(observation) {
+  const codings = many(observation.code?.coding).filter((each) => each.code && !/NullFlavor|data-absent-reason/.test(textOf(each.system)));
+  const coding = codings.find((each) => systemOf(each) === LOINC) ?? codings.find((each) => systemOf(each) === SNOMED) ?? codings[0];
+  const focus = many(observation.focus).map((each) => textOf(each.reference) || formatReference(each) || '?');
+  return [coding ? `${systemOf(coding)}|${textOf(coding.code)}` : formatConcept(observation.code), focus, formatConcept(observation.bodySite)].join('\n');
+}
+
+/** @type {(observation: Json) => boolean} */
+const hasUsableValue = (observation) => observation.status !== 'cancelled' && [observation, ...many(observation.component)].some((each) => choice(each, 'value'));
+
+/**
+ * The results of one test.
+ *
+ * @template T
+ * @typedef {object} Series
+ * @property {T[]} entries all results, newest first
+ * @property {T} latest the newest result that has a value and was not canceled; the most severe of several at one instant
+ * @property {import('./interpretation.js').Severity} severity the severity of that result
+ */
+
+/** @type {(severity: import('./interpretation.js').Severity) => number} */
+const rank = (severity) => ['critical', 'abnormal', undefined].indexOf(severity);
+
+/**
+ * Groups results by test. Tests with a critical latest result come first, then abnormal ones, then the most recent.
+ *
+ * @template {{resource: Json}} T
+ * @param {T[]} results newest first
+ * @param {Json} patient
+ * @returns {Series<T>[]}
+ */
+export function groupResults(results, patient) {
+  /** @type {Map<string, T[]>} */
+  const tests = new Map();
+  for (const result of results) {
+    const key = seriesKey(result.resource);
+    if (!tests.get(key)?.push(result)) tests.set(key, [result]);
+  }
+  return [...tests.values()].map((entries) => {
+    const start = Math.max(0, entries.findIndex((each) => hasUsableValue(each.resource)));
+    const instant = clinicalInstant(entries[start].resource);
+    const end = entries.findIndex((each, index) => index > start && clinicalInstant(each.resource) !== instant);
+    const [latest] = entries.slice(start, end < 0 ? undefined : end).filter((each, index) => index === 0 || hasUsableValue(each.resource))
+      .map((entry) => ({ latest: entry, severity: interpretResult(entry.resource, patient).severity }))
+      .sort((one, other) => rank(one.severity) - rank(other.severity));
+    return { entries, ...latest };
+  }).sort((one, other) => rank(one.severity) - rank(other.severity));
+}

@@ -1,0 +1,110 @@
+// Turns a FHIR resource into the text that a clinician reads. The Java package health.countersign.fhir.reading does the
+// same for `countersign card` and the patient summary. One table of examples tests both.
+
+import { readAllergy } from './allergy.js';
+import { readClaim, readClaimResponse, readPayment } from './claim.js';
+import { readCondition } from './condition.js';
+import { formatChoice, formatConcept, formatConcepts, formatPeriod } from './datatypes.js';
+import { formatDosages, formatTiming } from './dosage.js';
+import { distinct, join, lookup, many, textOf } from './json.js';
+import { readMedication } from './medication.js';
+import { readObservation } from './observation.js';
+import { formatDeath, formatTelecom } from './patient.js';
+import { qualifiers } from './status.js';
+import { clinicalDate, formatDate } from './time.js';
+import { title } from './title.js';
+import { readVisit } from './visit.js';
+
+/** @typedef {import('./json.js').Json} Json */
+
+/**
+ * @typedef {object} Context
+ * @property {number} now milliseconds since the epoch
+ * @property {Json} patient the Patient of the record, if it is known
+ * @property {(reference: Json) => Json} resolve returns the resource on the same card that a Reference points to, if any
+ */
+
+/**
+ * The list in which an entry appears. `absent` marks a statement that there is nothing to list.
+ *
+ * @typedef {'current' | 'uncertain' | 'past' | 'absent' | 'planned' | 'canceled' | 'laboratory' | 'vital-signs' | 'other'} Group
+ */
+
+/**
+ * The result of the reader for one resource type. Empty labels and details are dropped.
+ *
+ * @typedef {{group?: Group, severity?: import('./interpretation.js').Severity, labels?: unknown[], details: unknown[]}} Findings
+ */
+
+/**
+ * @typedef {object} Reading
+ * @property {string} title
+ * @property {Group | undefined} group
+ * @property {import('./interpretation.js').Severity} severity
+ * @property {string[]} labels qualifiers that change the meaning of the entry, and must be shown wherever its title is
+ * @property {string[]} details
+ * @property {string[]} notes the authors' comments
+ */
+
+/** @type {(resource: Json) => string} */
+const formatWhen = (resource) => formatPeriod(resource.period ?? resource.performedPeriod ?? resource.occurrencePeriod ?? resource.effectivePeriod ?? resource.provision?.period)
+  || textOf(resource.performedString ?? resource.occurrenceString) || (resource.occurrenceTiming && formatTiming(resource.occurrenceTiming))
+  || (resource.performedAge || resource.performedRange ? formatChoice(resource, 'performed') : formatDate(clinicalDate(resource)));
+
+/** @type {(resource: Json) => Findings} */
+const readOther = (resource) => ({
+  details: [
+    formatConcepts(resource.statusReason),
+    formatDosages(many(resource.dosageInstruction ?? resource.dosage)),
+    formatConcepts(resource.bodySite),
+    textOf(resource.description),
+    formatConcepts(resource.conclusionCode),
+    textOf(resource.conclusion),
+    formatConcept(resource.resourceType === 'Procedure' ? resource.outcome : undefined),
+    formatWhen(resource),
+  ],
+});
+
+/** @type {Record<string, (resource: Json, context: Context) => Findings>} */
+const READERS = {
+  AllergyIntolerance: readAllergy,
+  Appointment: readVisit,
+  Claim: readClaim,
+  ClaimResponse: readClaimResponse,
+  Condition: readCondition,
+  Encounter: readVisit,
+  ExplanationOfBenefit: readClaimResponse,
+  MedicationRequest: readMedication,
+  MedicationStatement: readMedication,
+  Observation: readObservation,
+  Patient: (patient, { now }) => ({ labels: [formatDeath(patient)], details: [formatDate(patient.birthDate), ...formatTelecom(patient.telecom, now)] }),
+  PaymentNotice: readPayment,
+  PaymentReconciliation: readPayment,
+};
+
+/**
+ * Returns a context for a resource that is not part of a record.
+ *
+ * @type {() => Context}
+ */
+export const emptyContext = () => ({ now: Date.now(), patient: undefined, resolve: () => undefined });
+
+/** @type {(resource: Json, context?: Context) => Reading} */
+export function read(resource, context = emptyContext()) {
+  const { group, severity, labels = [], details } = (lookup(READERS, resource.resourceType) ?? readOther)(resource, context);
+  return {
+    title: title(resource, context),
+    group,
+    severity,
+    labels: distinct([...qualifiers(resource), ...labels]),
+    details: distinct(details),
+    notes: distinct(many(resource.note).map((note) => textOf(note.text))),
+  };
+}
+
+/**
+ * Returns the labels and the details of a reading as one line.
+ *
+ * @type {(reading: Reading) => string}
+ */
+export const summarize = ({ labels, details }) => join(' · ', [...labels, ...details]);

@@ -1,0 +1,107 @@
+// Reads the elements that change the meaning of a resource: statuses, negations and modifier extensions.
+
+import { codesIn, formatCode, formatConcept, HL7, SNOMED } from './datatypes.js';
+import { distinct, lookup, many, textOf } from './json.js';
+import { terms } from './words.js';
+
+/** @typedef {import('./json.js').Json} Json */
+
+const IPS_ABSENT = 'http://hl7.org/fhir/uv/ips/CodeSystem/absent-unknown-uv-ips';
+
+/** @type {Record<string, string>} */
+const SNOMED_CLINICAL_STATUSES = { 55561003: 'active', 73425007: 'inactive', 413322009: 'resolved', 277022003: 'remission' };
+
+/** @type {Record<string, string>} */
+const SNOMED_VERIFICATION_STATUSES = { 410605003: 'confirmed', 410516002: 'refuted', 415684004: 'unconfirmed' };
+
+/**
+ * SNOMED CT's statements that nothing is known, with their equivalents in the International Patient Summary.
+ *
+ * @type {Record<string, string>}
+ */
+const SNOMED_ABSENCES = {
+  716186003: 'no-known-allergies',
+  160244002: 'no-known-allergies',
+  409137002: 'no-known-medication-allergies',
+  429625007: 'no-known-food-allergies',
+  428607008: 'no-known-environmental-allergies',
+  716184000: 'no-known-latex-allergy',
+  1003774007: 'no-known-latex-allergy',
+  1631000175102: 'no-allergy-info',
+  160245001: 'no-known-problems',
+  787481004: 'no-known-medications',
+};
+
+/** Statuses that a reader assumes. Every other status is shown. */
+const EXPECTED_STATUSES = ['active', 'final', 'completed', 'finished', 'current', 'available', 'confirmed', 'booked', 'fulfilled'];
+
+/** Intents that do not authorize anything yet. */
+const TENTATIVE_INTENTS = ['proposal', 'plan', 'option'];
+
+/** @type {(concept: Json, systems: string[], snomed: Record<string, string>) => string} */
+const standardCode = (concept, systems, snomed) => codesIn(concept, ...systems.map((name) => HL7 + name))[0]
+  ?? codesIn(concept, SNOMED).map((code) => lookup(snomed, code)).find(Boolean) ?? codesIn(concept, '')[0] ?? textOf(concept);
+
+/** @type {(resource: Json) => string} */
+export const clinicalStatus = (resource) => standardCode(resource.clinicalStatus, ['condition-clinical', 'allergyintolerance-clinical'], SNOMED_CLINICAL_STATUSES);
+
+/** @type {(resource: Json) => string} */
+export const verificationStatus = (resource) => standardCode(resource.verificationStatus, ['condition-ver-status', 'allergyintolerance-verification'], SNOMED_VERIFICATION_STATUSES);
+
+/** @type {(resource: Json) => boolean} */
+export const isEnteredInError = (resource) => resource.status === 'entered-in-error' || resource.docStatus === 'entered-in-error'
+  || (resource.verificationStatus !== undefined && verificationStatus(resource) === 'entered-in-error');
+
+/**
+ * Returns whether a problem or an allergy is over or was ruled out.
+ *
+ * @type {(resource: Json) => boolean}
+ */
+export const isInactive = (resource) => ['inactive', 'remission', 'resolved'].includes(clinicalStatus(resource)) || verificationStatus(resource) === 'refuted';
+
+/** @type {(resource: Json) => boolean} */
+export const isTentative = (resource) => TENTATIVE_INTENTS.includes(resource.intent) && resource.resourceType !== 'CarePlan';
+
+/**
+ * Returns the statement, such as "No known allergies", if a concept records that there is nothing to list.
+ *
+ * @type {(concept: Json) => string | undefined}
+ */
+export const absenceStatement = (concept) => [...codesIn(concept, IPS_ABSENT), ...codesIn(concept, SNOMED).map((code) => lookup(SNOMED_ABSENCES, code))]
+  .map((code) => lookup(terms.absences, code)).find(Boolean);
+
+/** @type {(element: Json) => string[]} */
+function modifierUrls(element) {
+  if (element === null || typeof element !== 'object') return [];
+  const own = many(element.modifierExtension).map((each) => textOf(each.url) || '?');
+  return [...own, ...Object.values(element).flatMap(modifierUrls)];
+}
+
+/**
+ * Returns the names of the modifier extensions and implicit rules of a resource, at any depth. FHIR forbids ignoring them.
+ *
+ * @type {(resource: Json) => string[]}
+ */
+export const modifiers = (resource) => distinct([...modifierUrls(resource), textOf(resource.implicitRules)].map((url) => url.replace(/^.*\/(?=.)/, '')));
+
+/** @type {(code: string, concept?: Json) => string} */
+const formatStatus = (code, concept) => {
+  if (EXPECTED_STATUSES.includes(code)) return '';
+  return code === 'unknown' ? terms.statusUnknown : formatCode(code) || formatConcept(concept);
+};
+
+/**
+ * Returns the labels without which a resource would be misread, such as "ruled out" or "not done".
+ *
+ * @type {(resource: Json) => string[]}
+ */
+export const qualifiers = (resource) => distinct([
+  resource.doNotPerform === true && terms.doNotPerform,
+  ...modifiers(resource).map(terms.modifier),
+  isTentative(resource) && lookup(terms.intents, resource.intent),
+  formatStatus(textOf(resource.status)),
+  formatStatus(textOf(resource.docStatus)),
+  formatStatus(verificationStatus(resource), resource.verificationStatus),
+  formatStatus(clinicalStatus(resource), resource.clinicalStatus),
+  resource.isSubpotent === true && terms.subpotent,
+]);

@@ -1,0 +1,119 @@
+// Orders and formats FHIR dates. A date without a time is interpreted in the reader's time zone.
+
+import { language } from '../words.js';
+import { textOf } from './json.js';
+
+/** @typedef {import('./json.js').Json} Json */
+
+export const DAY_MILLIS = 86_400_000;
+
+const FHIR_DATE = /^(\d{4})(?:-(\d\d)(?:-(\d\d)(?:T(\d\d):(\d\d)(?::[\d.]+)?(Z|[+-]\d\d:\d\d)?)?)?)?$/;
+
+/** Creating a formatter takes as long as using it a thousand times. */
+const FORMATS = {
+  month: new Intl.DateTimeFormat(language, { month: 'long', year: 'numeric', timeZone: 'UTC' }),
+  day: new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeZone: 'UTC' }),
+  clock: new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short', timeZone: 'UTC' }),
+  local: new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' }),
+};
+
+/**
+ * Returns the first instant of a date, dateTime or instant.
+ *
+ * @param {Json} text
+ * @returns {number} milliseconds since the epoch, or NaN if the text is not a date
+ */
+export function startOf(text) {
+  const [match, year, month = '01', day = '01', hour] = FHIR_DATE.exec(textOf(text)) ?? [];
+  if (!match) return NaN;
+  // JavaScript does not parse leap seconds.
+  return Date.parse(hour ? match.replace(/(T\d\d:\d\d):60/, '$1:59') : `${year}-${month}-${day}T00:00`);
+}
+
+/**
+ * Returns the first instant after a date. A period that ends with a year, a month or a day includes all of it.
+ *
+ * @param {Json} text
+ * @returns {number} milliseconds since the epoch, or NaN if the text is not a date
+ */
+export function endOf(text) {
+  const [, , month, day, hour] = FHIR_DATE.exec(textOf(text)) ?? [];
+  const date = new Date(startOf(text));
+  if (hour) return date.getTime();
+  if (day) return date.setDate(date.getDate() + 1);
+  return date.setMonth(date.getMonth() + (month ? 1 : 12));
+}
+
+/** @type {(period: Json, now: number) => boolean} */
+export const hasEnded = (period, now) => endOf(period?.end) <= now;
+
+/** @type {(period: Json, now: number) => boolean} */
+export const startsLater = (period, now) => startOf(period?.start) > now;
+
+/**
+ * Formats the day on which something was recorded, whatever the reader's time zone. A year or a month keeps its precision.
+ *
+ * @param {Json} text
+ * @returns {string} the text itself if it is not a date
+ */
+export function formatDate(text) {
+  const [match, year, month, day] = FHIR_DATE.exec(textOf(text)) ?? [];
+  const date = new Date(`${year}-${month}-${day ?? '01'}`);
+  // JavaScript would move February 30 into March.
+  if (!match || date.getUTCMonth() + 1 !== Number(month)) return textOf(text);
+  return (day ? FORMATS.day : FORMATS.month).format(date);
+}
+
+/**
+ * Formats an instant in the reader's time zone.
+ *
+ * @type {(millis: number) => string}
+ */
+export const formatInstant = (millis) => (Number.isNaN(new Date(millis).getTime()) ? String(millis) : FORMATS.local.format(new Date(millis)));
+
+/**
+ * Formats a date with its time of day, if it has one. The time is the reader's, so that times of different zones can be
+ * compared. If that would change the day, the recorded time is shown with its offset instead.
+ *
+ * @param {Json} text
+ * @returns {string}
+ */
+export function formatDateTime(text) {
+  const [, year, month, day, hour, minute, offset] = FHIR_DATE.exec(textOf(text)) ?? [];
+  const instant = startOf(text);
+  if (!hour || Number.isNaN(instant)) return formatDate(text);
+  if (!offset || new Date(instant).getDate() === Number(day)) return formatInstant(instant);
+  const recorded = FORMATS.clock.format(new Date(`${year}-${month}-${day}T${hour}:${minute}Z`));
+  return `${recorded} UTC${offset.replace(/^(Z|[+-]00:00)$/, '')}`;
+}
+
+/**
+ * Returns the date by which a resource is ordered: when it happened, or else when it was recorded.
+ *
+ * @param {Json} resource
+ * @returns {string} a FHIR date, or an empty string
+ */
+export const clinicalDate = (resource) => textOf(resource.effectiveDateTime ?? resource.effectivePeriod?.start ?? resource.effectivePeriod?.end
+  ?? resource.effectiveInstant ?? resource.effectiveTiming?.event?.[0] ?? resource.onsetDateTime ?? resource.onsetPeriod?.start
+  ?? resource.authoredOn ?? resource.occurrenceDateTime ?? resource.occurrencePeriod?.start ?? resource.performedDateTime
+  ?? resource.performedPeriod?.start ?? resource.period?.start ?? resource.period?.end ?? resource.started ?? resource.start
+  ?? resource.whenHandedOver ?? resource.recordedDate ?? resource.dateAsserted ?? resource.created ?? resource.createdDateTime
+  ?? resource.date ?? resource.issued ?? resource.dateTime ?? resource.authored ?? resource.recorded ?? resource.sent ?? resource.startDate);
+
+/**
+ * Returns the instant by which a resource is ordered. An undated resource is older than all others.
+ *
+ * @param {Json} resource
+ */
+export function clinicalInstant(resource) {
+  const instant = startOf(clinicalDate(resource));
+  return Number.isNaN(instant) ? Number.MIN_SAFE_INTEGER : instant;
+}
+
+/**
+ * Returns a copy of a list of entries with the newest first.
+ *
+ * @type {<T extends {resource: Json}>(entries: T[]) => T[]}
+ */
+export const newestFirst = (entries) => entries.map((entry) => ({ entry, instant: clinicalInstant(entry.resource) }))
+  .sort((one, other) => other.instant - one.instant).map(({ entry }) => entry);

@@ -1,0 +1,290 @@
+// The clinical terms of the readers, in English and German.
+
+import { language } from '../words.js';
+import { lookup } from './json.js';
+
+/** @typedef {(text: string) => string} Phrase */
+/** @typedef {Record<string, string>} Table */
+
+/** @type {(before: string, after?: string) => Phrase} */
+const phrase = (before, after = '') => (text) => `${before}${text}${after}`;
+
+const en = {
+  from: phrase('from '),
+  until: phrase('until '),
+  about: phrase('about '),
+  age: phrase('age '),
+  bytes: phrase('', ' bytes'),
+  samples: (/** @type {number} */ count) => `${count} sampled values`,
+  deceased: 'Deceased',
+  recordedOn: phrase('recorded '),
+  reason: phrase('reason: '),
+
+  and: 'and',
+  then: 'then',
+  on: phrase('on '),
+  at: phrase('at '),
+  over: phrase('over '),
+  during: phrase('for '),
+  every: phrase('every '),
+  upTo: phrase('up to '),
+  atRate: phrase('at '),
+  times: (/** @type {string} */ count) => (lookup({ 1: 'once', 2: 'twice' }, count) ?? `${count} times`),
+  inTotal: (/** @type {string} */ count) => (count === '1' ? '(once only)' : `(${count} times in total)`),
+  doses: (/** @type {string} */ count) => (count === '1' ? '1 dose' : `${count} doses`),
+  asNeeded: 'as needed',
+  asNeededFor: phrase('as needed for '),
+  maxPerPeriod: (/** @type {string} */ dose, /** @type {string} */ period) => `maximum ${dose} in ${period}`,
+  maxPerDose: phrase('maximum ', ' per dose'),
+  maxPerLifetime: phrase('lifetime maximum '),
+  timeUnits: /** @type {Record<string, string[]>} */ ({
+    s: ['second', 'seconds'], min: ['minute', 'minutes'], h: ['hour', 'hours'], d: ['day', 'days'], wk: ['week', 'weeks'], mo: ['month', 'months'], a: ['year', 'years'],
+  }),
+  everyUnit: /** @type {Table} */ ({ s: 'every second', min: 'every minute', h: 'every hour', d: 'daily', wk: 'weekly', mo: 'monthly', a: 'yearly' }),
+  weekdays: /** @type {Table} */ ({ mon: 'Monday', tue: 'Tuesday', wed: 'Wednesday', thu: 'Thursday', fri: 'Friday', sat: 'Saturday', sun: 'Sunday' }),
+  when: /** @type {Table} */ ({
+    MORN: 'in the morning', 'MORN.early': 'in the early morning', 'MORN.late': 'in the late morning', NOON: 'at noon',
+    AFT: 'in the afternoon', 'AFT.early': 'in the early afternoon', 'AFT.late': 'in the late afternoon',
+    EVE: 'in the evening', 'EVE.early': 'in the early evening', 'EVE.late': 'in the late evening', NIGHT: 'at night',
+    PHS: 'after falling asleep', HS: 'before bedtime', WAKE: 'after waking', C: 'with meals', CM: 'with breakfast', CD: 'with lunch', CV: 'with dinner',
+    AC: 'before meals', ACM: 'before breakfast', ACD: 'before lunch', ACV: 'before dinner', PC: 'after meals', PCM: 'after breakfast', PCD: 'after lunch', PCV: 'after dinner',
+  }),
+  abbreviations: /** @type {Table} */ ({
+    QD: 'once daily', BID: 'twice daily', TID: '3 times daily', QID: '4 times daily', QOD: 'every 2 days', AM: 'in the morning', PM: 'in the afternoon',
+    BED: 'before bedtime', WK: 'once weekly', MO: 'once monthly', Q1H: 'every hour', Q2H: 'every 2 hours', Q3H: 'every 3 hours', Q4H: 'every 4 hours',
+    Q6H: 'every 6 hours', Q8H: 'every 8 hours',
+  }),
+
+  doNotPerform: 'DO NOT GIVE OR PERFORM',
+  modifier: phrase('meaning may be changed by “', '”'),
+  statusUnknown: 'status unknown',
+  subpotent: 'subpotent dose',
+  intents: /** @type {Table} */ ({ proposal: 'proposed, not ordered', plan: 'planned, not ordered', option: 'option, not ordered' }),
+  absences: /** @type {Table} */ ({
+    'no-known-allergies': 'No known allergies', 'no-known-medication-allergies': 'No known drug allergies', 'no-known-food-allergies': 'No known food allergies',
+    'no-known-environmental-allergies': 'No known environmental allergies', 'no-known-latex-allergy': 'No known latex allergy', 'no-allergy-info': 'No information about allergies',
+    'no-known-problems': 'No known problems', 'no-problem-info': 'No information about problems',
+    'no-known-medications': 'No known medications', 'no-medication-info': 'No information about medications',
+  }),
+
+  ended: 'ended',
+  starts: phrase('starts '),
+  courseEnded: 'course ended',
+  courseProbablyEnded: 'course probably ended',
+  prescriptionExpired: phrase('prescription expired '),
+  prescribedOn: phrase('prescribed '),
+  openAtDeath: 'not ended before death',
+
+  onsetUnknown: 'onset unknown',
+  boundaries: {
+    onset: { date: phrase('since '), age: phrase('since age '), other: phrase('onset: ') },
+    abatement: { date: phrase('until '), age: phrase('until age '), other: phrase('end: ') },
+  },
+
+  unnamedAllergen: 'Allergen not named',
+  intolerance: 'intolerance',
+  noExposureRisk: 'no known risk of a reaction',
+  criticalities: /** @type {Table} */ ({ high: 'high risk', low: 'low risk', 'unable-to-assess': 'risk not assessed' }),
+
+  noValue: 'no value',
+  noValueBecause: phrase('no value: '),
+  panel: (/** @type {number} */ count) => (count === 1 ? 'panel with 1 result' : `panel with ${count} results`),
+  focus: phrase('about ', ', not the patient'),
+  referenceRange: phrase('reference range '),
+  aboveRange: 'above range',
+  belowRange: 'below range',
+  interpretations: /** @type {Table} */ ({
+    HH: 'critically high', LL: 'critically low', AA: 'critically abnormal', H: 'high', L: 'low', HU: 'significantly high', LU: 'significantly low',
+    'H>': 'significantly high', 'L<': 'significantly low', A: 'abnormal', N: 'normal', '>': 'above the measuring range', '<': 'below the measuring range',
+    POS: 'positive', NEG: 'negative', DET: 'detected', ND: 'not detected', IND: 'indeterminate', E: 'equivocal', IE: 'insufficient evidence',
+    RR: 'reactive', WR: 'weakly reactive', NR: 'nonreactive', R: 'resistant', S: 'susceptible', I: 'intermediate', NS: 'not susceptible',
+    SDD: 'susceptible, dose-dependent', 'SYN-R': 'resistant in synergy', 'SYN-S': 'susceptible in synergy', EX: 'outside the threshold',
+    HX: 'above the threshold', LX: 'below the threshold', CAR: 'carrier', U: 'significant increase', D: 'significant decrease', B: 'better', W: 'worse',
+  }),
+
+  directives: /** @type {Table} */ ({ dnr: 'Do not resuscitate', acd: 'Advance directive', polst: 'Orders for life-sustaining treatment', hcd: 'Health care directive' }),
+  attendanceUnknown: 'attendance not recorded',
+  encounterClasses: /** @type {Table} */ ({
+    AMB: 'Outpatient visit', EMER: 'Emergency visit', IMP: 'Inpatient stay', ACUTE: 'Inpatient stay', NONAC: 'Inpatient stay', HH: 'Home visit', VR: 'Virtual visit', OBSENC: 'Observation stay',
+  }),
+
+  billed: phrase('billed '),
+  requested: phrase('requested '),
+  benefit: phrase('benefit '),
+  payment: phrase('payment '),
+  reasonCode: phrase('reason code '),
+  moreItems: (/** @type {number} */ count) => (count === 1 ? 'and 1 more item' : `and ${count} more items`),
+  claimUses: /** @type {Table} */ ({ preauthorization: 'preauthorization, not a bill', predetermination: 'predetermination, not a bill' }),
+
+  codes: /** @type {Table} */ ({
+    true: 'yes', false: 'no', active: 'active', completed: 'completed', stopped: 'stopped', 'on-hold': 'on hold', 'entered-in-error': 'entered in error', final: 'final',
+    resolved: 'resolved', finished: 'finished', complete: 'complete', partial: 'partial', queued: 'queued', error: 'error', high: 'high', low: 'low', female: 'female',
+    male: 'male', other: 'other', cancelled: 'canceled', revoked: 'revoked', 'not-done': 'not done', 'not-taken': 'not taken', draft: 'draft', intended: 'intended',
+    preliminary: 'preliminary', registered: 'result pending', amended: 'amended', corrected: 'corrected', superseded: 'superseded', refuted: 'ruled out',
+    unconfirmed: 'unconfirmed', confirmed: 'confirmed', provisional: 'provisional', differential: 'differential diagnosis', inactive: 'inactive', remission: 'in remission',
+    recurrence: 'recurrence', relapse: 'relapse', planned: 'planned', proposed: 'proposed', 'in-progress': 'in progress', noshow: 'no-show', onleave: 'on leave',
+    mild: 'mild', moderate: 'moderate', severe: 'severe', home: 'home', work: 'work', mobile: 'mobile', temp: 'temporary', old: 'no longer in use', normal: 'normal',
+    therapeutic: 'therapeutic', unknown: 'unknown', 'asked-unknown': 'asked, but unknown', 'not-asked': 'not asked', 'asked-declined': 'declined to answer',
+    masked: 'withheld', 'not-performed': 'not performed', UNK: 'unknown',
+  }),
+  types: /** @type {Table} */ ({
+    Patient: 'Patient', Encounter: 'Visit', Condition: 'Problem', Observation: 'Result', MedicationRequest: 'Medication', MedicationStatement: 'Medication',
+    Medication: 'Medication', MedicationAdministration: 'Medication administration', MedicationDispense: 'Medication dispense', AllergyIntolerance: 'Allergy',
+    Immunization: 'Immunization', Procedure: 'Procedure', DiagnosticReport: 'Report', DocumentReference: 'Document', Claim: 'Claim', ClaimResponse: 'Claim response',
+    ExplanationOfBenefit: 'Explanation of benefit', PaymentNotice: 'Payment', Coverage: 'Coverage', CarePlan: 'Care plan', CareTeam: 'Care team', Consent: 'Consent',
+    ImagingStudy: 'Imaging study', Device: 'Device', ServiceRequest: 'Order', Provenance: 'Provenance', SupplyDelivery: 'Supply delivery', Practitioner: 'Practitioner',
+    Organization: 'Organization', Location: 'Location', Appointment: 'Appointment', Flag: 'Flag', FamilyMemberHistory: 'Family history', Goal: 'Goal',
+  }),
+  elements: /** @type {Table} */ ({
+    id: 'ID', dosageInstruction: 'Dosage', dosage: 'Dosage', telecom: 'Phone and email', name: 'Name', address: 'Address', birthDate: 'Date of birth', status: 'Status',
+    clinicalStatus: 'Clinical status', verificationStatus: 'Verification status', code: 'Code', medication: 'Medication', value: 'Value', onset: 'Onset', abatement: 'End',
+    effective: 'Date', authoredOn: 'Date written', recordedDate: 'Date recorded', identifier: 'Identifier', gender: 'Sex', total: 'Total', payment: 'Payment', note: 'Note',
+    requester: 'Requested by', criticality: 'Criticality', link: 'Linked record', active: 'Active', subject: 'Subject', patient: 'Patient', encounter: 'Visit',
+    category: 'Category', type: 'Type', intent: 'Intent', reaction: 'Reaction', manifestation: 'Manifestation', severity: 'Severity', substance: 'Substance',
+    interpretation: 'Interpretation', referenceRange: 'Reference range', component: 'Component', conclusion: 'Conclusion', period: 'Period', reasonCode: 'Reason',
+    bodySite: 'Body site', performer: 'Performed by', recorder: 'Recorded by', text: 'Text', div: 'Narrative', extension: 'Extension', modifierExtension: 'Modifier extension',
+    meta: 'Metadata', contained: 'Contained resource',
+  }),
+};
+
+/** @type {typeof en} */
+const de = {
+  from: phrase('ab '),
+  until: phrase('bis '),
+  about: phrase('etwa '),
+  age: phrase('Alter '),
+  bytes: phrase('', ' Byte'),
+  samples: (count) => `${count} Messpunkte`,
+  deceased: 'Verstorben',
+  recordedOn: phrase('erfasst '),
+  reason: phrase('Grund: '),
+
+  and: 'und',
+  then: 'danach',
+  on: phrase('am '),
+  at: phrase('um '),
+  over: phrase('über '),
+  during: phrase('für '),
+  every: phrase('alle '),
+  upTo: phrase('bis zu '),
+  atRate: phrase('mit '),
+  times: (count) => (lookup({ 1: 'einmal', 2: 'zweimal' }, count) ?? `${count}-mal`),
+  inTotal: (count) => (count === '1' ? '(einmalig)' : `(insgesamt ${count}-mal)`),
+  doses: (count) => (count === '1' ? '1 Dosis' : `${count} Dosen`),
+  asNeeded: 'bei Bedarf',
+  asNeededFor: phrase('bei Bedarf: '),
+  maxPerPeriod: (dose, period) => `höchstens ${dose} pro ${period}`,
+  maxPerDose: phrase('höchstens ', ' pro Gabe'),
+  maxPerLifetime: phrase('kumulative Höchstdosis '),
+  timeUnits: { s: ['Sekunde', 'Sekunden'], min: ['Minute', 'Minuten'], h: ['Stunde', 'Stunden'], d: ['Tag', 'Tage'], wk: ['Woche', 'Wochen'], mo: ['Monat', 'Monate'], a: ['Jahr', 'Jahre'] },
+  everyUnit: { s: 'jede Sekunde', min: 'jede Minute', h: 'stündlich', d: 'täglich', wk: 'wöchentlich', mo: 'monatlich', a: 'jährlich' },
+  weekdays: { mon: 'Montag', tue: 'Dienstag', wed: 'Mittwoch', thu: 'Donnerstag', fri: 'Freitag', sat: 'Samstag', sun: 'Sonntag' },
+  when: {
+    MORN: 'morgens', 'MORN.early': 'frühmorgens', 'MORN.late': 'vormittags', NOON: 'mittags',
+    AFT: 'nachmittags', 'AFT.early': 'am frühen Nachmittag', 'AFT.late': 'am späten Nachmittag',
+    EVE: 'abends', 'EVE.early': 'am frühen Abend', 'EVE.late': 'am späten Abend', NIGHT: 'nachts',
+    PHS: 'nach dem Einschlafen', HS: 'vor dem Schlafengehen', WAKE: 'nach dem Aufwachen', C: 'zu den Mahlzeiten', CM: 'zum Frühstück', CD: 'zum Mittagessen', CV: 'zum Abendessen',
+    AC: 'vor den Mahlzeiten', ACM: 'vor dem Frühstück', ACD: 'vor dem Mittagessen', ACV: 'vor dem Abendessen',
+    PC: 'nach den Mahlzeiten', PCM: 'nach dem Frühstück', PCD: 'nach dem Mittagessen', PCV: 'nach dem Abendessen',
+  },
+  abbreviations: {
+    QD: 'einmal täglich', BID: 'zweimal täglich', TID: '3-mal täglich', QID: '4-mal täglich', QOD: 'alle 2 Tage', AM: 'morgens', PM: 'nachmittags',
+    BED: 'vor dem Schlafengehen', WK: 'einmal wöchentlich', MO: 'einmal monatlich', Q1H: 'stündlich', Q2H: 'alle 2 Stunden', Q3H: 'alle 3 Stunden', Q4H: 'alle 4 Stunden',
+    Q6H: 'alle 6 Stunden', Q8H: 'alle 8 Stunden',
+  },
+
+  doNotPerform: 'NICHT GEBEN ODER DURCHFÜHREN',
+  modifier: phrase('Bedeutung möglicherweise verändert durch „', '“'),
+  statusUnknown: 'Status unbekannt',
+  subpotent: 'unzureichend wirksame Dosis',
+  intents: { proposal: 'vorgeschlagen, nicht verordnet', plan: 'geplant, nicht verordnet', option: 'Option, nicht verordnet' },
+  absences: {
+    'no-known-allergies': 'Keine Allergien bekannt', 'no-known-medication-allergies': 'Keine Arzneimittelallergien bekannt', 'no-known-food-allergies': 'Keine Nahrungsmittelallergien bekannt',
+    'no-known-environmental-allergies': 'Keine Umweltallergien bekannt', 'no-known-latex-allergy': 'Keine Latexallergie bekannt', 'no-allergy-info': 'Keine Angaben zu Allergien',
+    'no-known-problems': 'Keine Diagnosen bekannt', 'no-problem-info': 'Keine Angaben zu Diagnosen',
+    'no-known-medications': 'Keine Medikation bekannt', 'no-medication-info': 'Keine Angaben zur Medikation',
+  },
+
+  ended: 'beendet',
+  starts: phrase('beginnt '),
+  courseEnded: 'Therapiedauer abgelaufen',
+  courseProbablyEnded: 'Therapiedauer vermutlich abgelaufen',
+  prescriptionExpired: phrase('Verordnung abgelaufen '),
+  prescribedOn: phrase('verordnet '),
+  openAtDeath: 'bis zum Tod nicht beendet',
+
+  onsetUnknown: 'Beginn unbekannt',
+  boundaries: {
+    onset: { date: phrase('seit '), age: phrase('Alter bei Beginn: '), other: phrase('Beginn: ') },
+    abatement: { date: phrase('bis '), age: phrase('Alter bei Ende: '), other: phrase('Ende: ') },
+  },
+
+  unnamedAllergen: 'Allergen nicht angegeben',
+  intolerance: 'Unverträglichkeit',
+  noExposureRisk: 'kein Reaktionsrisiko bekannt',
+  criticalities: { high: 'hohes Risiko', low: 'geringes Risiko', 'unable-to-assess': 'Risiko nicht beurteilt' },
+
+  noValue: 'kein Wert',
+  noValueBecause: phrase('kein Wert: '),
+  panel: (count) => (count === 1 ? 'Panel mit 1 Befund' : `Panel mit ${count} Befunden`),
+  focus: phrase('betrifft ', ', nicht die behandelte Person'),
+  referenceRange: phrase('Referenzbereich '),
+  aboveRange: 'über dem Referenzbereich',
+  belowRange: 'unter dem Referenzbereich',
+  interpretations: {
+    HH: 'kritisch erhöht', LL: 'kritisch erniedrigt', AA: 'kritisch auffällig', H: 'erhöht', L: 'erniedrigt', HU: 'stark erhöht', LU: 'stark erniedrigt',
+    'H>': 'stark erhöht', 'L<': 'stark erniedrigt', A: 'auffällig', N: 'normal', '>': 'über dem Messbereich', '<': 'unter dem Messbereich',
+    POS: 'positiv', NEG: 'negativ', DET: 'nachgewiesen', ND: 'nicht nachgewiesen', IND: 'nicht eindeutig', E: 'grenzwertig', IE: 'unzureichende Evidenz',
+    RR: 'reaktiv', WR: 'schwach reaktiv', NR: 'nicht reaktiv', R: 'resistent', S: 'sensibel', I: 'intermediär', NS: 'nicht sensibel',
+    SDD: 'dosisabhängig sensibel', 'SYN-R': 'resistent bei Synergie', 'SYN-S': 'sensibel bei Synergie', EX: 'außerhalb des Grenzwerts',
+    HX: 'über dem Grenzwert', LX: 'unter dem Grenzwert', CAR: 'Träger', U: 'deutlicher Anstieg', D: 'deutlicher Abfall', B: 'gebessert', W: 'verschlechtert',
+  },
+
+  directives: { dnr: 'Keine Reanimation', acd: 'Patientenverfügung', polst: 'Ärztliche Anordnung für den Notfall', hcd: 'Behandlungsverfügung' },
+  attendanceUnknown: 'Teilnahme nicht erfasst',
+  encounterClasses: {
+    AMB: 'Ambulanter Besuch', EMER: 'Notfallbehandlung', IMP: 'Stationärer Aufenthalt', ACUTE: 'Stationärer Aufenthalt', NONAC: 'Stationärer Aufenthalt', HH: 'Hausbesuch',
+    VR: 'Fernbehandlung', OBSENC: 'Aufenthalt zur Beobachtung',
+  },
+
+  billed: phrase('abgerechnet '),
+  requested: phrase('beantragt '),
+  benefit: phrase('Leistung '),
+  payment: phrase('Zahlung '),
+  reasonCode: phrase('Grundcode '),
+  moreItems: (count) => (count === 1 ? 'und 1 weitere Position' : `und ${count} weitere Positionen`),
+  claimUses: { preauthorization: 'Genehmigungsantrag, keine Rechnung', predetermination: 'Kostenvoranschlag, keine Rechnung' },
+
+  codes: {
+    true: 'ja', false: 'nein', active: 'aktiv', completed: 'abgeschlossen', stopped: 'abgesetzt', 'on-hold': 'pausiert', 'entered-in-error': 'irrtümlich erfasst', final: 'endgültig',
+    resolved: 'ausgeheilt', finished: 'abgeschlossen', complete: 'vollständig', partial: 'teilweise', queued: 'in Bearbeitung', error: 'Fehler', high: 'hoch', low: 'niedrig', female: 'weiblich',
+    male: 'männlich', other: 'sonstiges', cancelled: 'storniert', revoked: 'widerrufen', 'not-done': 'nicht durchgeführt', 'not-taken': 'nicht eingenommen', draft: 'Entwurf', intended: 'beabsichtigt',
+    preliminary: 'vorläufig', registered: 'Ergebnis ausstehend', amended: 'geändert', corrected: 'korrigiert', superseded: 'ersetzt', refuted: 'ausgeschlossen',
+    unconfirmed: 'unbestätigt', confirmed: 'gesichert', provisional: 'Verdachtsdiagnose', differential: 'Differenzialdiagnose', inactive: 'inaktiv', remission: 'in Remission',
+    recurrence: 'Rezidiv', relapse: 'Rückfall', planned: 'geplant', proposed: 'vorgeschlagen', 'in-progress': 'laufend', noshow: 'nicht erschienen', onleave: 'beurlaubt',
+    mild: 'leicht', moderate: 'mittelschwer', severe: 'schwer', home: 'privat', work: 'dienstlich', mobile: 'mobil', temp: 'vorübergehend', old: 'nicht mehr gültig', normal: 'normal',
+    therapeutic: 'therapeutisch', unknown: 'unbekannt', 'asked-unknown': 'erfragt, aber unbekannt', 'not-asked': 'nicht erfragt', 'asked-declined': 'Angabe verweigert',
+    masked: 'zurückgehalten', 'not-performed': 'nicht durchgeführt', UNK: 'unbekannt',
+  },
+  types: {
+    Patient: 'Person', Encounter: 'Besuch', Condition: 'Diagnose', Observation: 'Befund', MedicationRequest: 'Medikament', MedicationStatement: 'Medikament',
+    Medication: 'Medikament', MedicationAdministration: 'Medikamentengabe', MedicationDispense: 'Medikamentenabgabe', AllergyIntolerance: 'Allergie',
+    Immunization: 'Impfung', Procedure: 'Prozedur', DiagnosticReport: 'Bericht', DocumentReference: 'Dokument', Claim: 'Rechnung', ClaimResponse: 'Antwort des Kostenträgers',
+    ExplanationOfBenefit: 'Leistungsabrechnung', PaymentNotice: 'Zahlung', Coverage: 'Versicherung', CarePlan: 'Behandlungsplan', CareTeam: 'Behandlungsteam', Consent: 'Einwilligung',
+    ImagingStudy: 'Bildgebung', Device: 'Medizinprodukt', ServiceRequest: 'Auftrag', Provenance: 'Herkunft', SupplyDelivery: 'Lieferung', Practitioner: 'Behandelnde Person',
+    Organization: 'Organisation', Location: 'Ort', Appointment: 'Termin', Flag: 'Warnhinweis', FamilyMemberHistory: 'Familienanamnese', Goal: 'Ziel',
+  },
+  elements: {
+    id: 'ID', dosageInstruction: 'Dosierung', dosage: 'Dosierung', telecom: 'Telefon und E-Mail', name: 'Name', address: 'Adresse', birthDate: 'Geburtsdatum', status: 'Status',
+    clinicalStatus: 'Klinischer Status', verificationStatus: 'Sicherheit', code: 'Code', medication: 'Medikament', value: 'Wert', onset: 'Beginn', abatement: 'Ende',
+    effective: 'Datum', authoredOn: 'Ausgestellt am', recordedDate: 'Erfasst am', identifier: 'Kennung', gender: 'Geschlecht', total: 'Summe', payment: 'Zahlung', note: 'Notiz',
+    requester: 'Angefordert von', criticality: 'Risiko', link: 'Verknüpfte Akte', active: 'Aktiv', subject: 'Betrifft', patient: 'Person', encounter: 'Besuch',
+    category: 'Kategorie', type: 'Art', intent: 'Absicht', reaction: 'Reaktion', manifestation: 'Symptom', severity: 'Schweregrad', substance: 'Substanz',
+    interpretation: 'Bewertung', referenceRange: 'Referenzbereich', component: 'Teilwert', conclusion: 'Beurteilung', period: 'Zeitraum', reasonCode: 'Grund',
+    bodySite: 'Körperstelle', performer: 'Durchgeführt von', recorder: 'Erfasst von', text: 'Text', div: 'Freitext', extension: 'Erweiterung', modifierExtension: 'Bedeutungsändernde Erweiterung',
+    meta: 'Metadaten', contained: 'Enthaltene Ressource',
+  },
+};
+
+export const languages = { en, de };
+export const terms = language === 'de' ? de : en;

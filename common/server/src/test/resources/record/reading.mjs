@@ -1,0 +1,68 @@
+// Tests the FHIR readers against the table of examples: node reading.mjs readings.json
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+
+const table = JSON.parse(readFileSync(process.argv[2], 'utf8'));
+const now = Date.parse(table.now);
+
+// The readers create their formatters when they are loaded.
+process.env.TZ = table.timeZone;
+const { isAlert } = await import('./reading/alert.js');
+const { groupResults } = await import('./reading/observation.js');
+const { ageAt } = await import('./reading/patient.js');
+const { read, summarize } = await import('./reading/reading.js');
+const { newestFirst } = await import('./reading/time.js');
+const { languages } = await import('./reading/words.js');
+
+/** Versions of ICU differ in the spaces that they put into times. */
+const withPlainSpaces = (value) => JSON.parse(JSON.stringify(value).replace(/[\u202f\u00a0]/g, ' '));
+
+const contextOf = ({ patient, others = [] }) => ({
+  now, patient, resolve: ({ reference }) => others.find((each) => `${each.resourceType}/${each.id}` === reference),
+});
+
+for (const example of table.readings) {
+  test(example.name, () => {
+    const actual = Object.entries({ ...read(example.resource, contextOf(example)), isAlert: isAlert(example.resource, now) });
+    assert.deepEqual(withPlainSpaces(Object.fromEntries(actual.filter(([, value]) => value && value.length !== 0))), example.expected);
+  });
+}
+
+for (const { name, resources, expected } of table.series) {
+  test(name, () => {
+    const series = groupResults(newestFirst(resources.map((resource) => ({ resource }))), undefined);
+    assert.deepEqual(series.map(({ latest, entries }) => ({ latest: latest.resource.id, entries: entries.map((each) => each.resource.id) })), expected);
+  });
+}
+
+test('ages', () => {
+  assert.deepEqual(table.ages.map(({ birthDate }) => ageAt(birthDate, now)), table.ages.map(({ expected }) => expected));
+});
+
+test('both languages have the same terms', () => {
+  const keys = (terms) => Object.entries(terms).flatMap(([key, value]) => (typeof value === 'object' ? keys(value).map((each) => `${key}.${each}`) : [key])).sort();
+  assert.deepEqual(keys(languages.de), keys(languages.en));
+});
+
+/** Yields copies of a value in which one element, at any depth, is replaced. */
+function* withReplacedElement(value, replacement) {
+  for (const key of typeof value === 'object' && value !== null ? Object.keys(value) : []) {
+    for (const inner of [replacement, ...withReplacedElement(value[key], replacement)]) {
+      yield Object.assign(Array.isArray(value) ? [] : {}, value, { [key]: inner });
+    }
+  }
+}
+
+test('a malformed element never makes a reader fail or print a JavaScript value', () => {
+  for (const example of table.readings) {
+    for (const replacement of [null, {}, [], [null], [{}], 'constructor', 7, true]) {
+      for (const resource of withReplacedElement(example.resource, replacement)) {
+        const reading = read(resource, contextOf(example));
+        isAlert(resource, now);
+        groupResults(newestFirst([{ resource }]), undefined);
+        assert.doesNotMatch(`${reading.title} ${summarize(reading)}`, /undefined|NaN|\[object|native code|null/, JSON.stringify(resource));
+      }
+    }
+  }
+});
