@@ -132,6 +132,9 @@ public final class UpCommand extends ConsoleCommand {
     @Option(names = "--samples", description = "Add five invented patients, unless the directory already has them.")
     private boolean samples;
 
+    @Mixin
+    private SmartClientOptions smart;
+
     @Override
     protected int run(Console console) throws Exception {
         boolean separate = processes || copies != 1 || cluster != null;
@@ -142,6 +145,7 @@ public final class UpCommand extends ConsoleCommand {
         ShutdownSignal stop = new ShutdownSignal();
         try {
             if (separate) {
+                smart.requireNone();
                 runAsProcesses(console, founders, stop);
             } else {
                 run(console, founders, stop);
@@ -162,7 +166,9 @@ public final class UpCommand extends ConsoleCommand {
             gateways.start(withGateway);
         };
         try (LocalConsortium local = LocalConsortiumStarter.start(
-                        console, new LocalConsortiumSettings(files, ports(), founders), afterStart);
+                        console,
+                        new LocalConsortiumSettings(files, ports(), founders).withSmartClients(smart.clients()),
+                        afterStart);
                 gateways) {
             loadSamples(console, files, local.addresses(), gateways);
             StartupBanner.lines(local).forEach(console::line);

@@ -6,6 +6,7 @@ import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.GenesisWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
+import health.countersign.app.consortium.LocalSignInSettings;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.app.consortium.ProgramPorts;
@@ -17,6 +18,7 @@ import health.countersign.embedded.broker.BrokerSettings;
 import health.countersign.embedded.broker.EmbeddedBroker;
 import health.countersign.embedded.ledger.EmbeddedLedgerNode;
 import health.countersign.embedded.ledger.LedgerSettings;
+import health.countersign.lab.signin.SmartClients;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ed25519;
@@ -94,9 +96,11 @@ public final class LocalConsortium implements AutoCloseable {
         InfrastructureEndpoints infrastructureEndpoints = InfrastructureEndpoints.plain(
                 List.of(kafka), List.of(new InfrastructureEndpoints.LedgerAddress(ledger.api(), ledger.stream())));
         ProgramPorts servicePorts = ports.services();
-        identityProvider = startIdentityProvider(vertx);
+        identityProvider = startIdentityProvider(vertx, settings.smartClients());
+        LocalSignInSettings signIn = new LocalSignInSettings(
+                identityProvider.address(), settings.smartClients().capabilities());
         organizations = folder.organizations().stream()
-                .map(each -> each.withLogin(identityProvider.address()))
+                .map(each -> each.withLogin(signIn))
                 .toList();
         services = new LocalServiceFactory(files, infrastructureEndpoints, servicePorts);
         deployments = new ConcurrentVerticleDeployer(vertx, lifecycleStack);
@@ -116,11 +120,14 @@ public final class LocalConsortium implements AutoCloseable {
         return new BigchainDbSettings.Node(node.uri(), node.eventsUri());
     }
 
-    private LocalIdentityProvider startIdentityProvider(Vertx vertx) throws Exception {
+    private LocalIdentityProvider startIdentityProvider(Vertx vertx, SmartClients clients) throws Exception {
         return lifecycleStack.start(
                 "sign-in",
                 () -> LocalIdentityProvider.start(
-                                vertx, LocalKeyTokenIssuer.of(files), RandomSecretFile.loadOrCreate(files.signInKey()))
+                                vertx,
+                                LocalKeyTokenIssuer.of(files),
+                                RandomSecretFile.loadOrCreate(files.signInKey()),
+                                clients)
                         .await(),
                 running -> running.stop().await());
     }

@@ -9,7 +9,6 @@ import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,17 +31,17 @@ public record OrganizationSettingsWriter(
         Organization organization,
         int index,
         ServiceTokenSettingsGenerator serviceTokens,
-        Optional<URI> login) {
+        Optional<LocalSignInSettings> login) {
     private static final ObjectWriter YAML = YAMLMapper.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
             .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
             .build()
             .writer();
 
-    /** Returns a copy of this writer whose settings make the programs send users to the given address to sign in. */
-    public OrganizationSettingsWriter withLogin(URI address) {
+    /** Returns a copy of this writer whose settings make the programs send users to the given provider to sign in. */
+    public OrganizationSettingsWriter withLogin(LocalSignInSettings provider) {
         return new OrganizationSettingsWriter(
-                files, document, organization, index, serviceTokens, Optional.of(address));
+                files, document, organization, index, serviceTokens, Optional.of(provider));
     }
 
     /**
@@ -165,7 +164,12 @@ public record OrganizationSettingsWriter(
 
     private Map<String, Object> serviceAuth(ProgramPorts ports, TokenAudiences audiences, KeySets keySets)
             throws IOException {
-        Map<String, Object> issuers = new LinkedHashMap<>(userIssuers());
+        // Only one issuer can have 'smart' settings. If there are SMART clients, it must be the issuer of their tokens.
+        Map<String, Object> issuers =
+                new LinkedHashMap<>(userIssuers(login.filter(provider -> !provider.hasSmartClients())));
+        login.filter(LocalSignInSettings::hasSmartClients)
+                .ifPresent(provider ->
+                        issuers.put("smart-clients", provider.smartIssuer(id(), ports.service(id(), index))));
         issuers.putAll(serviceTokens.issuers(id(), keySets));
         Map<String, Object> auth = new LinkedHashMap<>();
         auth.put("audience", audiences.service(id()));
@@ -176,20 +180,14 @@ public record OrganizationSettingsWriter(
     }
 
     private Map<String, Object> streamAuth(TokenAudiences audiences) throws IOException {
-        return Map.of("audience", audiences.notification(), "issuers", userIssuers());
+        return Map.of("audience", audiences.notification(), "issuers", userIssuers(login));
     }
 
     /** Returns the settings that name the trusted issuer of users' access tokens. */
-    private Map<String, Object> userIssuers() throws IOException {
+    private Map<String, Object> userIssuers(Optional<LocalSignInSettings> signIn) throws IOException {
         String keys = copyIntoFolder(files.issuerKeys(), "jwks.json");
         Map<String, Object> issuer = new LinkedHashMap<>(Map.of("issuer", LocalKeyTokenIssuer.ISSUER, "jwks", keys));
-        login.ifPresent(address -> issuer.put(
-                "smart",
-                Map.of(
-                        "authorization-endpoint", address.resolve("/authorize").toString(),
-                        "token-endpoint", address.resolve("/token").toString(),
-                        "end-session-endpoint", address.resolve("/logout").toString(),
-                        "page-client", "countersign-records")));
+        signIn.ifPresent(provider -> issuer.put("smart", provider.endpoints(id())));
         return Map.of("local", issuer);
     }
 
