@@ -2,6 +2,8 @@ package health.countersign.server;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static health.countersign.processes.Eventually.until;
+import static health.countersign.server.page.RecordPageDriver.APPROVED;
+import static health.countersign.server.page.RecordPageDriver.VERIFIED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -10,6 +12,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.LongRunning;
+import health.countersign.server.page.RecordPageDriver;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -53,15 +56,14 @@ class AmendedPageIT extends MemberApiTestBase {
                 && section(CLINIC, early, "medical").size() == 1);
 
         try (Page page = chromium.page(Chromium.WIDE)) {
-            Locator own = openPage(page, OWN, consortium.patientToken(OWN, PATIENT), "");
-            assertThat(own).containsText("No entry is missing.");
-            assertThat(own).containsText("The consortium is in its version 2.");
+            RecordPageDriver own = openPage(page, OWN, consortium.patientToken(OWN, PATIENT), "");
+            own.assertVerification("No entries are missing.", "The consortium agreement is at version 2.");
             assertThat(Chromium.a11yViolations(page)).isEmpty();
-            assertThat(openPage(page, CLINIC, early))
-                    .containsText("No entry is missing.1 change was not shared with this organization.");
+            openPage(page, CLINIC, early)
+                    .assertVerification("No entries are missing.1 change was not shared with this organization.");
             page.route("**/v1/cards/" + early + "/proof", AmendedPageIT::withholdSecondChange);
-            assertThat(openPage(page, OWN, early))
-                    .containsText("1 change is missing here:1 change that the service does not name");
+            assertThat(openPage(page, OWN, early).verificationAlert())
+                    .containsText("1 change is missing:1 change that the service does not disclose");
             // Tolerate these errors: the browser logs one when another organization does not return its access audit
             // log in time.
             assertThat(chromium.errors()).allMatch(complaint -> complaint.contains("502 (Bad Gateway)"));
@@ -74,28 +76,29 @@ class AmendedPageIT extends MemberApiTestBase {
 
         try (Page page = chromium.page(Chromium.NARROW);
                 Page clinic = chromium.page(Chromium.WIDE)) {
-            Locator own = openPage(page, OWN, consortium.patientToken(OWN, "consenting"), "");
-            page.getByText("Let another organization read").click();
+            RecordPageDriver own = openPage(page, OWN, consortium.patientToken(OWN, "consenting"), "");
+            own.tab("Sharing").getByText("Give an organization access").click();
             page.getByRole(AriaRole.COMBOBOX).selectOption(CLINIC);
-            page.getByLabel("Last day").fill("2999-12-31");
+            page.getByLabel("Valid through").fill("2999-12-31");
             assertThat(Chromium.a11yViolations(page)).isEmpty();
             agree(page, "Give consent");
             assertThat(page.locator("main")).containsText("Clinic may read this record until Dec 31, 2999.");
-            assertThat(own).containsText("Read with the patient’s consent or in an emergency by Clinic");
+            assertThat(own.banner()).containsText("Read-only access by consent or in an emergency: Clinic");
             awaitEntries(CLINIC, card, "identity", "medical", "consent");
-            assertThat(openPage(clinic, CLINIC, card)).containsText("It cannot change it.");
-            assertThat(clinic.locator(".person")).containsText("No entry is missing.");
+            RecordPageDriver reader = openPage(clinic, CLINIC, card);
+            assertThat(reader.banner()).containsText("has read-only access");
+            reader.assertVerification("No entries are missing.");
 
             page.getByText("End this consent").click();
             agree(page, "Yes, end it");
-            assertThat(page.locator("main")).containsText("No consent is in force.");
+            assertThat(page.locator("main")).containsText("No active consents.");
             // The patient's consent for the clinic has ended, but the page still lists the clinic's earlier reads.
             assertThat(page.locator("h3:text-is('Clinic')")).isVisible();
             commit(changes(card), change(observation("private", "consenting")));
             awaitFlag(CLINIC, card, "no-longer-reader");
             clinic.reload();
-            assertThat(clinic.locator(".person")).containsText("the consent for this organization has ended.");
-            assertThat(clinic.locator(".person")).containsText("No entry is missing.");
+            assertThat(reader.banner()).containsText("the consent for this organization has ended.");
+            reader.assertVerification("No entries are missing.");
         }
     }
 
@@ -104,21 +107,22 @@ class AmendedPageIT extends MemberApiTestBase {
         String card = openCard("unconscious");
 
         try (Page page = chromium.page(Chromium.WIDE)) {
-            openPage(page, CLINIC, consortium.token(CLINIC), "");
+            RecordPageDriver record = openPage(page, CLINIC, consortium.token(CLINIC), "");
             page.getByText("Emergency").click();
-            page.getByLabel("Why do you need this record now?").fill("A fall");
-            page.getByLabel("Card id or link").fill("https://records.example/record/?card=" + card);
-            page.getByText("Go on").click();
-            assertThat(page.locator(".person")).containsText("Canary-Family");
-            assertThat(page.locator(".person")).containsText("All 4 entries are what their authors signed");
+            page.getByLabel("Reason for emergency access").fill("A fall");
+            page.getByLabel("Record ID or link").fill("https://records.example/record/?card=" + card);
+            page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Continue"))
+                    .click();
+            assertThat(record.banner()).containsText("Canary-Family");
+            record.assertVerification("All 4 entries are " + VERIFIED);
 
             awaitEntries(OTHER, card, "consent");
-            Locator notice = openPage(page, OTHER, card).locator(".emergency");
+            Locator notice = openPage(page, OTHER, card).banner().locator(".emergency");
             assertThat(notice).containsText(Pattern.compile("Clinic opened this record in an emergency, .*: “A fall”"));
             assertThat(Chromium.a11yViolations(page)).isEmpty();
             notice.getByText("End this access").click();
             agree(page, "Yes, end it");
-            assertThat(notice).containsText("The access has ended.");
+            assertThat(notice).containsText("Access has ended.");
         }
     }
 
@@ -128,17 +132,16 @@ class AmendedPageIT extends MemberApiTestBase {
         erase(card, JsonObject.of("section", "medical"), OTHER);
 
         try (Page page = chromium.page(Chromium.WIDE)) {
-            Locator person = openPage(page, OWN, card);
-            assertThat(person).containsText("Erased by agreement: medical.");
-            assertThat(person).containsText("agreed to erase.✓ No entry is missing.");
-            page.getByText("Show the history").click();
-            assertThat(page.locator("main")).containsText("Erasure: medical");
+            RecordPageDriver record = openPage(page, OWN, card);
+            assertThat(record.banner()).containsText("Erased sections: medical.");
+            record.assertVerification("approved its erasure.✓ No entries are missing.");
+            assertThat(record.tab("History")).containsText("Erasure: medical");
 
             erase(card, JsonObject.of("wholeCard", true), OTHER, "billing-office", "insurer");
             page.reload();
-            assertThat(person).containsText("This record was erased.");
-            assertThat(person).containsText("agreed to erase.✓ No entry is missing.");
-            assertThat(page.locator("main")).not().containsText("Medicines today");
+            assertThat(record.banner()).containsText("This record was erased with the approval");
+            record.assertVerification("approved its erasure.✓ No entries are missing.");
+            record.assertNowhere("Current medications");
         }
     }
 
@@ -163,7 +166,7 @@ class AmendedPageIT extends MemberApiTestBase {
 
     private static void agree(Page page, String buttonText) {
         page.getByText(buttonText).click();
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("The other organizations have agreed.");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText(APPROVED);
         page.keyboard().press("Escape");
     }
 
@@ -177,13 +180,13 @@ class AmendedPageIT extends MemberApiTestBase {
         until(() -> history(organization, card).getJsonArray("flags").encode().contains(text));
     }
 
-    private static Locator openPage(Page page, String organization, String card) {
+    private static RecordPageDriver openPage(Page page, String organization, String card) {
         return openPage(page, organization, consortium.token(organization), "?card=" + card);
     }
 
-    private static Locator openPage(Page page, String organization, String token, String query) {
+    private static RecordPageDriver openPage(Page page, String organization, String token, String query) {
         page.navigate("http://127.0.0.1:%d/record/%s#token=%s".formatted(consortium.port(organization), query, token));
-        return page.locator(".person");
+        return new RecordPageDriver(page);
     }
 
     private static void withholdSecondChange(Route route) {

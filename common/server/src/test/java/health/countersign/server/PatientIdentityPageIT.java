@@ -3,6 +3,7 @@ package health.countersign.server;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.until;
+import static health.countersign.server.page.RecordPageDriver.APPROVED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -10,6 +11,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.LongRunning;
+import health.countersign.server.page.RecordPageDriver;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -29,12 +31,12 @@ class PatientIdentityPageIT extends MemberApiTestBase {
     private static final String HOSPITAL_A = "hospital-a";
     private static final String HOSPITAL_B = "hospital-b";
     private static final String CLINIC = "clinic";
-    private static final String AGREED = "The other organizations have agreed.";
 
     @AutoClose
     private Chromium chromium;
 
     private Page page;
+    private RecordPageDriver record;
 
     @BeforeAll
     void amendAndOpenBrowser() throws Exception {
@@ -46,6 +48,7 @@ class PatientIdentityPageIT extends MemberApiTestBase {
     @BeforeEach
     void openPage() {
         page = chromium.page(Chromium.WIDE);
+        record = new RecordPageDriver(page);
     }
 
     @AfterEach
@@ -61,22 +64,21 @@ class PatientIdentityPageIT extends MemberApiTestBase {
         Locator own = open(HOSPITAL_A, consortium.patientToken(HOSPITAL_A, patient), "");
         assertThat(own).containsText("may have a second record");
         assertThat(own).containsText("Please ask the staff");
-        assertThat(page.locator("body")).not().containsText("Martha");
+        record.assertNowhere("Martha");
         assertThat(page.getByText("Possible duplicates")).hasCount(0);
 
         open(HOSPITAL_A, card).getByText("Compare the records").click();
         assertThat(page.locator(".pair")).containsText("Martha Kowalczyk");
         assertThat(Chromium.a11yViolations(page)).isEmpty();
         click("Different people");
-        assertThat(page.locator(".pair")).containsText(AGREED);
+        assertThat(page.locator(".pair")).containsText(APPROVED);
 
         until(() -> flags(HOSPITAL_B, card).isEmpty());
         assertThat(open(HOSPITAL_B, card)).containsText("No allergies recorded");
         assertThat(page.locator("h1")).hasText("Marta Kowalczyk");
         open(HOSPITAL_B, consortium.token(HOSPITAL_B), "");
-        page.getByRole(AriaRole.SEARCHBOX).fill("Kowalczyk");
-        page.keyboard().press("Enter");
-        assertThat(page.locator("main")).containsText("2 people");
+        record.search("Kowalczyk");
+        assertThat(page.locator("main")).containsText("2 patients found");
     }
 
     @Test
@@ -84,17 +86,17 @@ class PatientIdentityPageIT extends MemberApiTestBase {
         String card = register(patient, "Amara", "Nwosu", "1952-01-30", "female");
         link(card, register(UUID.randomUUID().toString(), "Felix", "Brandt", "2004-08-17", "male"));
 
-        Locator record = open(HOSPITAL_A, card);
-        assertThat(record).containsText("A link to another record is not confirmed yet.");
-        assertThat(record).containsText("Allergies unknown");
-        record.getByText("Compare the records").click();
+        Locator banner = open(HOSPITAL_A, card);
+        assertThat(banner).containsText("A link to another record is not confirmed yet.");
+        assertThat(banner).containsText("Allergies unknown");
+        banner.getByText("Compare the records").click();
         assertThat(page.locator(".pair")).containsText("Linked by Hospital A");
         click("Same person");
         assertThat(page.locator(".pair")).containsText("The decision was not saved.");
 
         open(HOSPITAL_B, card).getByText("Compare the records").click();
         click("Same person");
-        assertThat(page.locator(".pair")).containsText(AGREED);
+        assertThat(page.locator(".pair")).containsText(APPROVED);
         page.goBack();
         assertThat(page.locator(".card-id")).hasCount(2);
         assertThat(page.locator(".warning")).hasCount(0);
@@ -105,16 +107,17 @@ class PatientIdentityPageIT extends MemberApiTestBase {
         String card = linkedCardsWithAllergyOnTheSecond("Yusuf", "Demirel", "1988-03-21");
 
         open(HOSPITAL_A, card);
-        click("Let another organization read");
+        record.tab("Sharing");
+        click("Give an organization access");
         page.getByRole(AriaRole.COMBOBOX).selectOption(CLINIC);
         click("Give consent");
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText(AGREED);
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText(APPROVED);
 
         until(() -> get(CLINIC, "/fhir/AllergyIntolerance").bodyAsString().contains("Demirel's allergen"));
         until(() -> !flags(CLINIC, card).contains("linked-card-unavailable"));
         assertThat(open(CLINIC, card).locator(".allergies")).containsText("Demirel's allergen");
         open(HOSPITAL_A, card);
-        assertThat(page.getByText("Consent for Clinic")).hasCount(1);
+        assertThat(record.tab("Sharing").getByText("Consent for Clinic")).hasCount(1);
     }
 
     @Test
@@ -122,17 +125,17 @@ class PatientIdentityPageIT extends MemberApiTestBase {
         linkedCardsWithAllergyOnTheSecond("Henrik", "Vestergaard", "1949-10-05");
         open(CLINIC, consortium.token(CLINIC), "");
         click("Emergency");
-        page.getByLabel("Why do you need this record now?").fill("Collapsed in the waiting room");
+        page.getByLabel("Reason for emergency access").fill("Collapsed in the waiting room");
         page.getByLabel("Family name").fill("Nobody");
         page.getByLabel("Given name").fill("Henrik");
         page.getByLabel("Date of birth").fill("1949-10-05");
-        click("Go on");
+        click("Continue");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Continue with the records of this organization");
         assertThat(Chromium.a11yViolations(page)).isEmpty();
 
         page.getByLabel("Family name").fill("Vestergaard");
         page.getByLabel("Postal code").fill("8260");
-        click("Go on");
+        click("Continue");
 
         assertThat(page.locator("h1")).hasText("Henrik Vestergaard");
         assertThat(page.locator(".allergies")).containsText("Vestergaard's allergen");
@@ -190,6 +193,6 @@ class PatientIdentityPageIT extends MemberApiTestBase {
 
     private Locator open(String organization, String token, String query) {
         page.navigate("http://127.0.0.1:%d/record/%s#token=%s".formatted(consortium.port(organization), query, token));
-        return page.locator(".person");
+        return record.banner();
     }
 }

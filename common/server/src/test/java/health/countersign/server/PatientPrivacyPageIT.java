@@ -3,6 +3,8 @@ package health.countersign.server;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.until;
+import static health.countersign.server.page.RecordPageDriver.APPROVED;
+import static health.countersign.server.page.RecordPageDriver.VERIFIED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +15,7 @@ import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.http.Chromium;
 import health.countersign.rules.resource.SecurityLabels;
+import health.countersign.server.page.RecordPageDriver;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -34,12 +37,12 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
     private static final String HOSPITAL_B = "hospital-b";
     private static final String CLINIC = "clinic";
     private static final String GUARDIAN = "maria";
-    private static final String VERIFIED = "signed and others countersigned";
 
     @AutoClose
     private Chromium chromium;
 
     private Page page;
+    private RecordPageDriver record;
     private String card;
 
     @BeforeAll
@@ -54,6 +57,7 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
     @BeforeEach
     void openPhone() {
         page = chromium.page(PHONE_WIDTH);
+        record = new RecordPageDriver(page);
     }
 
     @AfterEach
@@ -84,7 +88,7 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         commit(HOST, card, condition(patient, "Gout").put("extension", JsonArray.of(link)));
         openAsPatient();
 
-        part("Problems").getByText("Gout").click();
+        record.section("Summary", "Problems").getByText("Gout").click();
         dialog().getByText("Original message or document").click();
 
         assertThat(dialog().locator("pre")).hasText(narrative);
@@ -101,32 +105,32 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         assertThat(dialog()).containsText("Hospital B will get no emergency access");
         assertThat(dialog()).not().containsText("pause");
         confirm("Yes, exclude it");
-        assertThat(part("Limits on sharing")).containsText("Hospital B gets no new entries");
+        assertThat(record.section("Sharing", "Sharing restrictions")).containsText("Hospital B gets no new entries");
         until(() -> !parties().contains(HOSPITAL_B));
         awaitFlag(HOSPITAL_B, "excluded");
 
         openAsStaff(HOSPITAL_B);
-        assertThat(summary()).containsText("locked here, because the patient has excluded Hospital B");
-        assertThat(summary().locator(".alarm")).hasCount(1);
-        assertThat(part("Problems")).containsText("Fracture");
-        assertThat(page.locator("main")).not().containsText("Asthma");
+        assertThat(record.banner()).containsText("locked here, because the patient has excluded Hospital B");
+        assertThat(record.banner().locator(".alarm")).hasCount(1);
+        assertThat(record.section("Summary", "Problems")).containsText("Fracture");
+        record.assertNowhere("Asthma");
         assertNoVerificationFailure();
         checkPage();
 
         openAsPatient();
-        assertThat(part("Who has changed this record here"))
-                .containsText("You, Hospital A (the patient)changed a consent");
-        assertThat(part("Who has changed this record here")).containsText("wrote entries");
-        assertThat(part("Who has read this record elsewhere")).containsText("Hospital B (medical)wrote entries");
+        assertThat(record.section("Sharing", "Change log")).containsText("You, Hospital A (patient)changed a consent");
+        assertThat(record.section("Sharing", "Change log")).containsText("wrote entries");
+        assertThat(record.section("Sharing", "Access at other organizations"))
+                .containsText("Hospital B (medical)wrote entries");
         checkPage();
         end("End this exclusion");
-        assertThat(part("Limits on sharing")).containsText("No organization is excluded.");
+        assertThat(record.section("Sharing", "Sharing restrictions")).containsText("No organization is excluded.");
         until(() -> parties().contains(HOSPITAL_B));
         // The readmitted hospital recovers the changes that were committed during its exclusion.
         until(() -> !section(HOSPITAL_B, card, "consent").isEmpty()
                 && read(HOSPITAL_B, "/v1/cards/" + card).getJsonArray("flags").isEmpty());
         openAsStaff(HOSPITAL_B);
-        assertThat(part("Problems")).containsText("Asthma");
+        assertThat(record.section("Summary", "Problems")).containsText("Asthma");
         assertNoVerificationFailure();
     }
 
@@ -141,15 +145,15 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         committed(HOSPITAL_B, commit(HOST, card, condition(patient, "Gout")));
 
         openAsPatient();
-        assertThat(part("Restricted entries")).containsText("Depression restricted");
-        assertThat(summary()).containsText("No entry is missing.");
+        assertThat(record.section("Sharing", "Restricted entries")).containsText("Depression restricted");
+        record.assertVerification("No entries are missing.");
         assertNoVerificationFailure();
 
         openAsStaff(HOSPITAL_B);
-        assertThat(part("Problems")).containsText("Gout");
-        assertThat(summary()).containsText("Apart from the withheld entries, no entry is missing.");
-        assertThat(summary()).containsText("1 change was not shared with this organization.");
-        assertThat(page.locator("main")).not().containsText("Depression");
+        assertThat(record.section("Summary", "Problems")).containsText("Gout");
+        record.assertVerification("Apart from the withheld entries, no entries are missing.");
+        record.assertVerification("1 change was not shared with this organization.");
+        record.assertNowhere("Depression");
         assertNoVerificationFailure();
         assertThat(chromium.errors()).isEmpty();
         checkPage();
@@ -167,33 +171,36 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         assertThat(dialog()).containsText("This will pause the record.");
         confirm("Yes, exclude it");
 
-        assertThat(summary()).containsText("paused: nobody can add entries. Without the excluded Hospital B, too few");
+        assertThat(record.banner())
+                .containsText("paused: nobody can add entries. Without the excluded Hospital B, too few");
         checkPage();
         end("End this exclusion");
-        assertThat(summary()).not().containsText("paused");
+        assertThat(record.banner()).not().containsText("paused");
     }
 
     @Test
     void patientOptsOutAndStaffResumeSharingForHer() throws Exception {
         card = register(patient, "Lindqvist", HOSPITAL_B);
         openAsPatient();
+        record.tab("Sharing");
         click("Stop all sharing");
         assertThat(dialog()).containsText("No organization will get emergency access");
         confirm("Yes, stop sharing");
-        assertThat(summary()).containsText("paused: nobody can add entries. The patient has opted out of sharing.");
-        assertThat(part("Problems")).containsText("Asthma");
+        assertThat(record.banner())
+                .containsText("paused: nobody can add entries. The patient has opted out of sharing.");
+        assertThat(record.section("Summary", "Problems")).containsText("Asthma");
 
         awaitFlag(HOSPITAL_B, "opted-out");
         requestEmergency(consortium.token(CLINIC));
         assertThat(page.locator("main")).containsText("The patient does not share this record with your organization");
 
         openAsStaff(HOSPITAL_B);
-        assertThat(summary()).containsText("locked here, because the patient has opted out");
-        assertThat(page.locator("main")).not().containsText("Asthma");
+        assertThat(record.banner()).containsText("locked here, because the patient has opted out");
+        record.assertNowhere("Asthma");
         assertNoVerificationFailure();
         end("Resume sharing");
-        assertThat(part("Problems")).containsText("Asthma");
-        assertThat(summary()).not().containsText("paused");
+        assertThat(record.section("Summary", "Problems")).containsText("Asthma");
+        assertThat(record.banner()).not().containsText("paused");
     }
 
     @Test
@@ -201,27 +208,29 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         card = register(patient, "Haddad", HOSPITAL_B);
         committed(HOSPITAL_B, commit(HOST, card, restricted("V", "Depression")));
         openAsStaff(HOSPITAL_B);
-        assertThat(summary()).containsText("restricted entries that are withheld");
-        assertThat(summary()).containsText("Apart from the withheld entries, no entry is missing.");
-        assertThat(page.locator("main")).not().containsText("Depression");
+        assertThat(record.banner()).containsText("restricted entries that are withheld");
+        record.assertVerification("Apart from the withheld entries, no entries are missing.");
+        record.assertNowhere("Depression");
         assertNoVerificationFailure();
 
         openAsPatient();
-        assertThat(part("Restricted entries")).containsText("Depression very restricted");
-        choose("Let an organization read them", CLINIC);
+        assertThat(record.section("Sharing", "Restricted entries")).containsText("Depression very restricted");
+        choose("Share with an organization", CLINIC);
         assertThat(dialog()).containsText("It will also be able to read the rest of the record.");
         dialog().getByLabel("Organization").selectOption(HOSPITAL_B);
-        dialog().getByLabel("Which entries").selectOption("V");
+        dialog().getByLabel("Confidentiality level").selectOption("V");
         confirm("Yes, allow it");
-        assertThat(part("Restricted entries")).containsText("Hospital BMay read restricted and very restricted");
+        assertThat(record.section("Sharing", "Restricted entries"))
+                .containsText("Hospital BMay read restricted and very restricted");
         until(() -> section(HOSPITAL_B, card, "medical").encode().contains("Depression"));
         openAsStaff(HOSPITAL_B);
-        assertThat(part("Problems")).containsText("Depression very restricted");
+        assertThat(record.section("Summary", "Problems")).containsText("Depression very restricted");
         assertNoVerificationFailure();
 
         openAsPatient();
         end("End this permission");
-        assertThat(part("Restricted entries")).containsText("No other organization and no guardian.");
+        assertThat(record.section("Sharing", "Restricted entries"))
+                .containsText("No other organization and no guardian.");
     }
 
     @Test
@@ -239,26 +248,26 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         assertThat(page.locator("h1")).hasText("Novak");
         click(AriaRole.LINK, "People in your care");
         click(AriaRole.LINK, "Berger");
-        assertThat(part("Problems")).containsText("Asthma");
+        assertThat(record.section("Summary", "Problems")).containsText("Asthma");
         assertNoVerificationFailure();
-        assertThat(page.locator("main")).not().containsText("Anxiety");
-        assertThat(page.locator("main")).not().containsText("estricted");
+        record.assertNowhere("Anxiety");
+        record.assertNowhere("estricted");
         checkPage();
 
         openAsPatient();
-        assertThat(part("Who has read this record here")).containsText(GUARDIAN + ", Hospital A (a guardian)");
-        click("Let a guardian see them");
+        assertThat(record.section("Sharing", "Access log")).containsText(GUARDIAN + ", Hospital A (guardian)");
+        click("Share with a guardian");
         dialog().getByLabel("user ID").fill(GUARDIAN);
         confirm("Yes, allow it");
         open(HOST, guardian, "?card=" + card);
-        assertThat(part("Problems")).containsText("Anxiety restricted");
+        assertThat(record.section("Summary", "Problems")).containsText("Anxiety restricted");
         assertThat(page.getByText("End this permission")).hasCount(0);
 
         openAsPatient();
         end("End this permission");
         open(HOST, guardian, "?card=" + card);
-        assertThat(part("Problems")).containsText("Asthma");
-        assertThat(page.locator("main")).not().containsText("Anxiety");
+        assertThat(record.section("Summary", "Problems")).containsText("Asthma");
+        record.assertNowhere("Anxiety");
     }
 
     @Test
@@ -267,30 +276,34 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         requestEmergency(consortium.tokenWithScopes(CLINIC, "cards:read"));
         assertThat(page.locator("main")).containsText("needs a personal account with the permission");
         requestEmergency(consortium.token(CLINIC));
-        assertThat(part("Problems")).containsText("Asthma");
+        assertThat(record.section("Summary", "Problems")).containsText("Asthma");
 
         for (String party : List.of(HOST, "insurer")) {
             until(() -> !section(party, card, "consent").isEmpty());
         }
         openAsStaff("insurer");
-        assertThat(part("Emergency access")).containsText("Clinic opened this record in an emergency");
-        assertThat(page.locator("main")).not().containsText("Unconscious");
+        assertThat(record.section("Sharing", "Emergency access"))
+                .containsText("Clinic opened this record in an emergency");
+        record.assertNowhere("Unconscious");
 
         until(() ->
                 get(HOST, "/v1/cards/" + card + "/emergencies").bodyAsString().contains("Unconscious"));
         openAsPatient();
-        assertThat(page.locator(".emergency")).containsText("“Unconscious after a fall”. The access lasts until");
+        assertThat(page.locator(".emergency")).containsText("“Unconscious after a fall”. Access expires");
         checkPage();
-        part("Emergency access").getByText("End this access").click();
+        record.section("Sharing", "Emergency access")
+                .getByText("End this access")
+                .click();
         confirm("Yes, end it");
-        assertThat(part("Emergency access")).containsText("“Unconscious after a fall”. The access has ended.");
-        assertThat(part("Who has read this record elsewhere")).containsText("Clinic (medical)");
+        assertThat(record.section("Sharing", "Emergency access"))
+                .containsText("“Unconscious after a fall”. Access has ended.");
+        assertThat(record.section("Sharing", "Access at other organizations")).containsText("Clinic (medical)");
 
         awaitFlag(CLINIC, "emergency-ended");
         openAsStaff(CLINIC);
-        assertThat(summary()).containsText("locked here, because the emergency access has ended");
+        assertThat(record.banner()).containsText("locked here, because the emergency access has ended");
         assertThat(page.locator("h1")).hasText("Locked record");
-        assertThat(page.locator("main")).not().containsText("Asthma");
+        record.assertNowhere("Asthma");
     }
 
     @Test
@@ -310,13 +323,14 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         click("Search");
         click(AriaRole.LINK, "Tanaka");
 
-        assertThat(part("Appointments")).containsText("Annual checkup");
-        assertThat(page.locator("main")).containsText("only part of this record. Left out: Allergies, Medicines");
-        assertThat(summary()).containsText("All 2 entries are what their authors " + VERIFIED);
-        page.getByText("Show the history").click();
-        assertThat(part("History")).containsText("Annual checkup");
-        assertThat(page.locator("main")).not().containsText("Asthma");
-        assertThat(page.locator("main")).not().containsText("Migraine");
+        assertThat(record.section("Visits", "Appointments")).containsText("Annual checkup");
+        assertThat(page.locator("main")).containsText("only part of this record. Not shown: Allergies, Medications");
+        record.assertVerification("All 2 entries are " + VERIFIED);
+        assertThat(record.badge()).containsText("Partly verified");
+        assertThat(record.tabs()).hasText(new String[] {"Summary", "Visits", "History"});
+        assertThat(record.section("History", "Version history")).containsText("Annual checkup");
+        record.assertNowhere("Asthma");
+        record.assertNowhere("Migraine");
         assertThat(page.locator(".alarm")).hasCount(0);
         assertThat(chromium.errors()).isEmpty();
         checkPage();
@@ -374,17 +388,19 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
     private void requestEmergency(String token) {
         open(CLINIC, token, "");
         click("Emergency");
-        page.getByLabel("Why do you need this record now?").fill("Unconscious after a fall");
-        page.getByLabel("Card id or link").fill(card);
-        click("Go on");
+        page.getByLabel("Reason for emergency access").fill("Unconscious after a fall");
+        page.getByLabel("Record ID or link").fill(card);
+        click("Continue");
     }
 
     private void choose(String button, String organization) {
+        record.tab("Sharing");
         click(button);
         dialog().getByLabel("Organization").selectOption(organization);
     }
 
     private void end(String button) throws IOException {
+        record.tab("Sharing");
         click(button);
         confirm("Yes, end it");
     }
@@ -393,14 +409,13 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
     private void confirm(String button) throws IOException {
         checkPage();
         click(button);
-        assertThat(dialog()).containsText("The other organizations have agreed.");
+        assertThat(dialog()).containsText(APPROVED);
         page.waitForResponse("**/v1/cards/" + card + "?*", () -> click("Close"));
     }
 
     private void assertNoVerificationFailure() {
-        assertThat(summary()).containsText(VERIFIED);
-        assertThat(summary()).containsText("Not checked: whether");
-        assertThat(summary()).not().containsText("✕");
+        record.assertVerification(VERIFIED, "Not verified: whether");
+        assertThat(record.verificationAlert()).hasCount(0);
     }
 
     /** Checks that the page is accessible and needs no horizontal scrolling. */
@@ -416,14 +431,6 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
     private void click(AriaRole role, String name) {
         page.getByRole(role, new Page.GetByRoleOptions().setName(name).setExact(true))
                 .click();
-    }
-
-    private Locator part(String title) {
-        return page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName(title));
-    }
-
-    private Locator summary() {
-        return page.locator(".person");
     }
 
     private Locator dialog() {

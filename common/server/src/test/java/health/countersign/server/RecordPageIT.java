@@ -3,16 +3,18 @@ package health.countersign.server;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
+import static health.countersign.server.page.RecordPageDriver.APPROVED;
+import static health.countersign.server.page.RecordPageDriver.VERIFIED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Media;
 import health.countersign.domain.Section;
 import health.countersign.platform.http.Chromium;
+import health.countersign.server.page.RecordPageDriver;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -33,11 +35,11 @@ class RecordPageIT extends MemberApiTestBase {
     private String family;
 
     private Page page;
+    private RecordPageDriver record;
 
     @BeforeAll
     static void openBrowser() {
         chromium = Chromium.start();
-        PlaywrightAssertions.setDefaultAssertionTimeout((double) TIMEOUT.toMillis());
     }
 
     @AfterEach
@@ -56,12 +58,12 @@ class RecordPageIT extends MemberApiTestBase {
         openPage("hospital-a", Chromium.WIDE);
         find(family + " 3.2.1980");
 
-        assertThat(part("Medicines today")).containsText("10 mg, 2 × a day");
-        assertThat(part("Medicines today")).containsText("Recorded by Clinic");
+        assertThat(record.section("Summary", "Current medications")).containsText("10 mg, 2 × a day");
+        assertThat(record.section("Summary", "Current medications")).containsText("Recorded by Clinic");
         assertThat(page.locator(".allergies")).containsText("Penicillin");
-        page.getByText("Show the history").click();
-        assertThat(part("History")).containsText("dose: 5 mg, 2 × a day → 10 mg, 2 × a day");
-        assertThat(part("Who has read this record here")).containsText("treatment");
+        assertThat(record.section("History", "Version history"))
+                .containsText("dose: 5 mg, 2 × a day → 10 mg, 2 × a day");
+        assertThat(record.section("Sharing", "Access log")).containsText("treatment");
         checkAccessibility();
     }
 
@@ -91,10 +93,12 @@ class RecordPageIT extends MemberApiTestBase {
         openPage("insurer", Chromium.WIDE);
         find(family);
 
-        assertThat(page.locator(".person")).containsText("Medical entries are not shown to this organization.");
+        assertThat(record.banner()).containsText("Medical entries are not shown to this organization.");
+        assertThat(record.selectedTab()).hasText("Billing");
+        assertThat(record.tabs()).not().containsText(new String[] {"Medications"});
         assertThat(page.locator("h2").first()).hasText("Claims");
-        assertThat(page.locator("main")).not().containsText("Penicillin");
-        assertThat(part("Who has read this record here")).containsText("payment");
+        record.assertNowhere("Penicillin");
+        assertThat(record.section("Sharing", "Access log")).containsText("payment");
     }
 
     @Test
@@ -105,11 +109,11 @@ class RecordPageIT extends MemberApiTestBase {
 
         openPage("hospital-b", Chromium.NARROW, token);
 
-        assertThat(page.locator(".person")).containsText(family);
-        assertThat(part("Medicines today")).isVisible();
-        assertThat(part("Who has read this record here")).containsText("patient’s request");
-        assertThat(page.locator(".person")).containsText("All 2 entries are what their authors signed");
-        assertThat(page.locator(".person")).containsText("Not checked: whether an entry is missing");
+        assertThat(record.banner()).containsText(family);
+        assertThat(record.section("Summary", "Current medications")).isVisible();
+        assertThat(record.section("Sharing", "Access log")).containsText("patient request");
+        record.assertVerification("All 2 entries are " + VERIFIED, "Not verified: whether entries are missing");
+        assertThat(record.badge()).containsText("Partly verified");
         checkAccessibility();
         assertThat(status(token, "/v1/cards/" + card + "/history")).isEqualTo(200);
         assertThat(status(token, "/v1/cards/" + stranger)).isEqualTo(404);
@@ -126,9 +130,9 @@ class RecordPageIT extends MemberApiTestBase {
         try {
             openPage("hospital-b", Chromium.NARROW, consortium.patientToken("hospital-b", patient));
 
-            Locator elsewhere = part("Who has read this record elsewhere");
+            Locator elsewhere = record.section("Sharing", "Access at other organizations");
             assertThat(elsewhere).containsText("Clinic (medical)");
-            assertThat(elsewhere).containsText("Insurer did not answer.");
+            assertThat(elsewhere).containsText("Insurer did not respond");
             checkAccessibility();
         } finally {
             consortium.start("insurer");
@@ -153,8 +157,8 @@ class RecordPageIT extends MemberApiTestBase {
         openPage("hospital-a", Chromium.WIDE);
         find(family);
 
-        assertThat(part("Not accepted")).containsText("Stray pulse");
-        assertThat(part("Not accepted")).containsText("Clinic, Hospital B:");
+        assertThat(record.section("History", "Rejected changes")).containsText("Stray pulse");
+        assertThat(record.section("History", "Rejected changes")).containsText("Clinic, Hospital B:");
     }
 
     @Test
@@ -166,16 +170,18 @@ class RecordPageIT extends MemberApiTestBase {
         openPage("hospital-a", Chromium.WIDE);
         find(family);
 
-        part("Not accepted").getByText("Correct and send again").click();
+        record.section("History", "Rejected changes")
+                .getByText("Correct and resubmit")
+                .click();
         checkAccessibility();
         page.getByLabel("name › family").fill("Still-Wrong");
-        page.getByText("Send again").last().click();
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("What you typed is still here.");
+        page.getByText("Resubmit").last().click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Your input has been kept.");
         page.getByLabel("name › family").fill(family);
         page.getByLabel("birth date").fill("1980-02-03");
-        page.getByText("Send again").last().click();
+        page.getByText("Resubmit").last().click();
 
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("The other organizations have agreed.");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText(APPROVED);
     }
 
     @Test
@@ -185,18 +191,17 @@ class RecordPageIT extends MemberApiTestBase {
         JsonObject duplicate = submit("hospital-a", "/v1/cards", person(family));
         committed("hospital-a", duplicate);
         openPage("hospital-a", Chromium.WIDE);
-        page.getByRole(AriaRole.SEARCHBOX).fill(family);
-        page.keyboard().press("Enter");
-        assertThat(page.locator("main")).containsText("2 people");
+        record.search(family);
+        assertThat(page.locator("main")).containsText("2 patients found");
 
-        page.getByText("Two of these are one person").click();
+        page.getByText("Link duplicate records").click();
         page.getByRole(AriaRole.CHECKBOX).first().check();
         page.getByRole(AriaRole.CHECKBOX).last().check();
         checkAccessibility();
-        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Join"))
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Link records"))
                 .click();
 
-        assertThat(page.locator("main")).containsText("1 person");
+        assertThat(page.locator("main")).containsText("1 patient found");
         page.navigate("http://127.0.0.1:%d/record/?patient=%s".formatted(consortium.port("hospital-a"), patient));
         assertThat(page.locator(".allergies")).containsText("Penicillin");
     }
@@ -211,8 +216,8 @@ class RecordPageIT extends MemberApiTestBase {
         openPage("hospital-a", Chromium.NARROW);
         page.navigate(page.url() + "?card=" + second.getString("card"));
 
-        assertThat(page.locator(".person")).containsText("Allergies unknown");
-        assertThat(page.locator("main")).not().containsText("No allergies recorded");
+        assertThat(record.banner()).containsText("Allergies unknown");
+        record.assertNowhere("No allergies recorded");
         page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
         assertThat(page.getByText("This patient may have a second record.")).isVisible();
         page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.SCREEN));
@@ -220,7 +225,7 @@ class RecordPageIT extends MemberApiTestBase {
         assertThat(page.locator(".pair")).containsText("Ingrid SolbergIngrid Solberg");
         checkAccessibility();
         page.locator(".pair").getByText("Same person").last().click();
-        assertThat(page.locator(".pair")).containsText("The other organizations have agreed.");
+        assertThat(page.locator(".pair")).containsText(APPROVED);
 
         page.goBack();
         assertThat(page.locator(".allergies")).containsText("Latex");
@@ -237,11 +242,11 @@ class RecordPageIT extends MemberApiTestBase {
             openPage("hospital-a", Chromium.WIDE);
             find(family);
 
-            assertThat(page.locator(".allergies")).containsText("Latex (waits for Clinic, Hospital B)");
-            part("Waits for others")
+            assertThat(page.locator(".allergies")).containsText("Latex (pending approval by Clinic, Hospital B)");
+            record.section("History", "Pending approval")
                     .getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Withdraw"))
                     .click();
-            assertThat(part("Waits for others")).containsText("Withdrawn.");
+            assertThat(record.section("History", "Pending approval")).containsText("Withdrawn.");
         } finally {
             consortium.start("hospital-b");
             consortium.start("clinic");
@@ -255,13 +260,18 @@ class RecordPageIT extends MemberApiTestBase {
         openPage("hospital-a", Chromium.WIDE);
         page.route("**/v1/cards/" + card + "?*", RecordPageIT::tamperWithCard);
         find(family);
-        assertThat(part("Medicines today")).containsText("50 mg");
+        assertThat(record.section("Summary", "Current medications")).containsText("50 mg");
 
-        assertThat(page.locator(".person")).containsText("1 of 2 entries do not match the ledger");
-        assertThat(page.locator(".person")).containsText("✕ What you see is what was signed");
-        page.getByText("Not checked: whether an entry is missing").click();
-        page.getByText("Check whether one is missing").click();
-        assertThat(page.locator(".person")).containsText("1 change is missing here:AllergyIntolerance/penicillin");
+        assertThat(record.badge()).containsText("Verification failed");
+        assertThat(record.verificationAlert()).containsText("1 of 2 entries do not match the ledger");
+        assertThat(record.verificationAlert()).containsText("✕ Failed check: Content matches the signature");
+        checkAccessibility();
+        record.openVerification()
+                .getByText("Not verified: whether entries are missing")
+                .click();
+        page.getByText("Check for missing entries").click();
+        page.keyboard().press("Escape");
+        assertThat(record.verificationAlert()).containsText("1 change is missing:AllergyIntolerance/penicillin");
     }
 
     @Test
@@ -269,18 +279,17 @@ class RecordPageIT extends MemberApiTestBase {
         register();
         openPage("hospital-a", Chromium.WIDE);
         find(family);
-        page.getByText("Contact and numbers").click();
+        page.getByText("Contact details and identifiers").click();
         page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Correct"))
                 .click();
 
         page.getByLabel("Phone").fill("555-0199");
         page.keyboard().press("Enter");
 
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("The other organizations have agreed.");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText(APPROVED);
         page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Close"))
                 .click();
-        page.getByText("Contact and numbers").click();
-        assertThat(page.locator(".person")).containsText("555-0199");
+        assertThat(record.banner().getByText("555-0199")).isVisible();
     }
 
     @Test
@@ -290,12 +299,12 @@ class RecordPageIT extends MemberApiTestBase {
         page.route("**/v1/cards/" + card + "/reads?*", Route::abort);
         find(family);
 
-        assertThat(part("Who has read this record here")).containsText("This could not be read.");
-        assertThat(part("Not accepted")).containsText("Nothing was refused.");
+        assertThat(record.section("Sharing", "Access log")).containsText("The request failed.");
+        assertThat(record.section("History", "Rejected changes")).containsText("No rejected changes.");
 
         page.route("**/v1/**", route -> route.fulfill(new Route.FulfillOptions().setStatus(401)));
-        page.getByText("Show the history").click();
-        assertThat(page.getByRole(AriaRole.ALERT).first()).containsText("Your sign-in has expired.");
+        record.section("Sharing", "Access log").getByRole(AriaRole.BUTTON).click();
+        assertThat(page.getByRole(AriaRole.ALERT).first()).containsText("Your session has expired.");
     }
 
     @Test
@@ -306,12 +315,12 @@ class RecordPageIT extends MemberApiTestBase {
         page.locator(".allergies").getByText("Penicillin").click();
         checkAccessibility();
         page.getByText("Entered in error").click();
-        page.getByText("Yes, it is wrong").click();
-        assertThat(page.getByRole(AriaRole.DIALOG).last()).containsText("The other organizations have agreed.");
+        page.getByText("Yes, mark it").click();
+        assertThat(page.getByRole(AriaRole.DIALOG).last()).containsText(APPROVED);
 
         page.getByText("Close").last().click();
 
-        assertThat(page.locator(".person")).containsText("No allergies recorded");
+        assertThat(record.banner()).containsText("No allergies recorded");
     }
 
     @Test
@@ -319,8 +328,8 @@ class RecordPageIT extends MemberApiTestBase {
         register();
         openPage("hospital-a", Chromium.WIDE);
         find(family);
-        assertThat(page.locator(".person .right")).isVisible();
-        assertThat(part("Who has read this record here")).containsText("treatment");
+        assertThat(record.badge()).containsText("Partly verified");
+        assertThat(record.section("Sharing", "Access log")).containsText("treatment");
         int controls = page.locator(CONTROLS).count();
         assertThat(controls).isGreaterThan(5);
 
@@ -342,15 +351,15 @@ class RecordPageIT extends MemberApiTestBase {
         openPage("hospital-a", Chromium.WIDE);
 
         page.route("**/fhir/Patient?**", route -> fulfill(route, nobody));
-        page.getByRole(AriaRole.SEARCHBOX).fill(family);
-        page.keyboard().press("Enter");
-        assertThat(page.locator("main")).containsText("Nobody found.");
-        assertThat(page.locator("main .alarm")).containsText("The list may not be complete");
+        record.search(family);
+        assertThat(page.locator("main")).containsText("No patients found.");
+        assertThat(page.locator("main .alarm")).containsText("The search results may be incomplete");
 
         page.route("**/v1/cards/" + card + "?*", route -> fulfill(route, empty(card, behind)));
         page.navigate(page.url() + "?card=" + card);
-        assertThat(page.locator(".person .alarm")).containsText("This record is not complete");
-        assertThat(page.locator(".person")).not().containsText("entries are what their authors signed");
+        assertThat(page.locator(".person .alarm")).containsText("This record is incomplete");
+        assertThat(record.badge()).containsText("Not verified");
+        assertThat(record.openVerification()).not().containsText(VERIFIED);
     }
 
     /** Returns the response for a card without entries, as a service sends it while its database is being rebuilt. */
@@ -392,11 +401,12 @@ class RecordPageIT extends MemberApiTestBase {
         openPage("hospital-a", Chromium.WIDE);
         page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Emergency"))
                 .click();
-        page.getByLabel("Why do you need this record now?").fill("Unconscious");
-        page.getByText("Go on").click();
+        page.getByLabel("Reason for emergency access").fill("Unconscious");
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Continue"))
+                .click();
         find(family);
 
-        assertThat(part("Who has read this record here")).containsText("emergency treatment: Unconscious");
+        assertThat(record.section("Sharing", "Access log")).containsText("emergency treatment: Unconscious");
     }
 
     /** Registers a patient with an identifier and an allergy, and waits until the organizations have the card. */
@@ -463,18 +473,14 @@ class RecordPageIT extends MemberApiTestBase {
 
     private void openPage(String organization, int width, String token) {
         page = chromium.page(width);
+        record = new RecordPageDriver(page);
         page.navigate("http://127.0.0.1:%d/#token=%s".formatted(consortium.port(organization), token));
     }
 
     private void find(String words) {
-        page.getByRole(AriaRole.SEARCHBOX).fill(words);
-        page.keyboard().press("Enter");
+        record.search(words);
         page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(family))
                 .click();
-    }
-
-    private Locator part(String title) {
-        return page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName(title));
     }
 
     private void checkAccessibility() throws IOException {

@@ -1,6 +1,7 @@
 package health.countersign.lab;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.server.page.RecordPageDriver.VERIFIED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -14,6 +15,7 @@ import health.countersign.lab.demo.DemoClientSession;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.LongRunning;
+import health.countersign.server.page.RecordPageDriver;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,6 +48,8 @@ class RecordQuestionsIT {
     @AutoClose
     private Page page;
 
+    private RecordPageDriver record;
+
     @BeforeAll
     static void runTheDemo() throws IOException {
         chromium = Chromium.start();
@@ -70,7 +74,7 @@ class RecordQuestionsIT {
     void showsCurrentMedicationsAndWhoRecordedThem() {
         openRecord(HOSPITAL, PATIENT);
 
-        Locator medicines = region("Medicines today");
+        Locator medicines = record.section("Summary", "Current medications");
         for (String each : new String[] {"Loratadine 5 MG", "Epinephrine", "Vitamin B12", "Ibuprofen 400 MG"}) {
             assertThat(medicines.locator("li").filter(having(each)).first()).containsText("Recorded by Hospital A");
         }
@@ -81,15 +85,16 @@ class RecordQuestionsIT {
     void showsNewsSinceLastVisit() {
         openRecord(HOSPITAL, PATIENT);
 
-        assertThat(region("What is new")).containsText("The last visit was on May 3, 2025");
-        assertThat(region("What is new")).containsText("Dental consultation and report");
+        assertThat(record.section("Summary", "Recent activity")).containsText("The last visit was on May 3, 2025");
+        assertThat(record.section("Summary", "Recent activity")).containsText("Dental consultation and report");
     }
 
     @Test
     void showsPaidAmountOfClaim() {
         openRecord(INSURER, PATIENT);
 
-        Locator claim = region("Claims").getByRole(AriaRole.ROW).filter(having("May 3, 2025"));
+        Locator claim =
+                record.section("Billing", "Claims").getByRole(AriaRole.ROW).filter(having("May 3, 2025"));
         assertThat(claim).containsText("$2,673.95");
         assertThat(claim).containsText("$2,070.72");
         assertThat(claim).containsText("paid in part");
@@ -99,7 +104,8 @@ class RecordQuestionsIT {
     void showsReasonForRefusal() throws Exception {
         openAttackedRecord(INSURER);
 
-        Locator refused = region("Not accepted").locator("li").filter(having("Payment $120.00"));
+        Locator refused =
+                record.section("History", "Rejected changes").locator("li").filter(having("Payment $120.00"));
         assertThat(refused.first()).containsText("This payment has already been recorded for the claim.");
     }
 
@@ -110,22 +116,24 @@ class RecordQuestionsIT {
         page.close();
 
         page = chromium.page(Chromium.NARROW);
+        record = new RecordPageDriver(page);
         page.navigate("%s/record/#token=%s"
                 .formatted(consortium.addresses().services().get(HOSPITAL), token(patient)));
 
         assertThat(page.locator("h1")).containsText(PATIENT);
-        assertThat(region("Who has read this record here")).containsText("treatment");
+        assertThat(record.section("Sharing", "Access log")).containsText("treatment");
     }
 
     @Test
     void verifiesRecordAgainstLedger() throws Exception {
         openAttackedRecord(HOSPITAL);
 
-        assertThat(page.locator(".person")).containsText("entries are what their authors signed");
-        page.getByText("Not checked: whether an entry is missing").click();
-        page.getByText("Check whether one is missing").click();
-        assertThat(page.locator(".person")).containsText("No entry is missing.");
-        assertThat(page.locator(".person")).containsText("1 attempt on the ledger broke the rules");
+        Locator details = record.openVerification();
+        assertThat(details).containsText("entries are " + VERIFIED);
+        page.getByText("Not verified: whether entries are missing").click();
+        page.getByText("Check for missing entries").click();
+        assertThat(details).containsText("No entries are missing.");
+        assertThat(details).containsText("1 invalid change on the ledger was ignored");
     }
 
     private static String token(String patient) {
@@ -136,11 +144,11 @@ class RecordQuestionsIT {
 
     private void openRecord(OrganizationId organization, String patient) {
         page = chromium.page(Chromium.WIDE);
+        record = new RecordPageDriver(page);
         page.navigate(consortium.page(organization).toString());
-        page.getByRole(AriaRole.SEARCHBOX).fill(patient);
-        page.keyboard().press("Enter");
+        record.search(patient);
         page.locator("main li a").last().click();
-        assertThat(page.locator(".person")).isVisible();
+        assertThat(record.banner()).isVisible();
     }
 
     /**
@@ -157,18 +165,15 @@ class RecordQuestionsIT {
             }
         }
         page = chromium.page(Chromium.WIDE);
+        record = new RecordPageDriver(page);
         page.navigate(consortium.page(organization).toString());
         assertThat(page.getByRole(AriaRole.SEARCHBOX)).isVisible();
         page.navigate(page.url() + "?card=" + victim);
-        assertThat(page.locator(".person")).isVisible();
+        assertThat(record.banner()).isVisible();
     }
 
     private static JsonObject body(RestClient hospital, String path) {
         return new JsonObject(hospital.get(path).await().body());
-    }
-
-    private Locator region(String title) {
-        return page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName(title));
     }
 
     private static Locator.FilterOptions having(String text) {

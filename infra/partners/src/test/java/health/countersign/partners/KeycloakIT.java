@@ -133,7 +133,7 @@ class KeycloakIT {
 
             page.clock().fastForward("15:05");
 
-            assertThat(page.locator("main")).containsText("not used for a while");
+            assertThat(page.locator("main")).containsText("because of inactivity");
             assertSessionEnded(page, "nurse");
         }
     }
@@ -178,7 +178,7 @@ class KeycloakIT {
     }
 
     private static void assertSessionEnded(Page page, String user) {
-        assertThat(page.locator("main")).containsText("You are signed out here");
+        assertThat(page.locator("main")).containsText("You are signed out");
         assertThat(sessionsOf(user)).isEmpty();
         page.getByText("Sign in").click();
         assertThat(page.locator("#username")).isEmpty();

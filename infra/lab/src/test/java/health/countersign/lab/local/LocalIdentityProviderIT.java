@@ -114,7 +114,7 @@ class LocalIdentityProviderIT {
             assertThat(page.url()).isEqualTo(service + "/record/");
 
             page.getByText("Sign out").click();
-            assertThat(page.locator("main")).containsText("You are signed out here");
+            assertThat(page.locator("main")).containsText("You are signed out");
             page.getByText("Sign in").click();
             assertThat(page.locator("body")).containsText("Open the link that 'countersign up' printed");
             page.navigate(identityProvider.link(CLINIC).toString());
@@ -178,7 +178,7 @@ class LocalIdentityProviderIT {
             browser.clock().fastForward("21:00");
 
             for (Page tab : List.of(background, foreground)) {
-                assertThat(tab.locator("main")).containsText("You are signed out here");
+                assertThat(tab.locator("main")).containsText("You are signed out");
                 assertThat(tab.evaluate("sessionStorage.length")).isEqualTo(0);
             }
             foreground.getByText("Sign in").click();
@@ -192,7 +192,7 @@ class LocalIdentityProviderIT {
         try (Chromium chromium = Chromium.start()) {
             Page page = openSearch(chromium.page(Chromium.WIDE), identityProvider.link(CLINIC));
             page.getByText("Sign out").click();
-            assertThat(page.locator("main")).containsText("You are signed out here");
+            assertThat(page.locator("main")).containsText("You are signed out");
 
             String authorization = page.waitForRequest(
                             request -> request.url().contains("/authorize"),
