@@ -111,8 +111,12 @@ const unknown = (view, numbered, others, isPartial, marks) => el('details', { 'd
   quiet(words.elsewhere, ' ', el('code', {}, marks[0])),
   marks.length > 1 && quiet(words.amended(marks.length), ' ', el('code', {}, marks.at(-1))));
 
-/** All entries of all cards, and what that does not tell. */
-export const checkRecord = (view) => check(words.checkAll, async (progress) => {
+/**
+ * Verifies all entries of all cards, and reports what remains unverified.
+ *
+ * @param isRequired whether a long record is also verified without a click
+ */
+export const checkRecord = (view, isRequired) => check(words.checkAll, async (progress) => {
   if (view.signal.aborted) return [];
   const { verifyAll, fingerprints } = await checker();
   const { cards, entries } = view.record;
@@ -140,4 +144,4 @@ export const checkRecord = (view) => check(words.checkAll, async (progress) => {
     ...tells ? missing(numbered, view, disclosure.isPartial) : [],
     unknown(view, numbered, others, disclosure.isPartial, await fingerprints(asker(view))),
   ].filter(Boolean);
-}, view.record.entries.length <= SHORT);
+}, isRequired || view.record.entries.length <= SHORT);

@@ -8,7 +8,7 @@ import { personPart } from './person.js';
 import { readRecord } from './record.js';
 import { replaceKeepingState } from './redraw.js';
 import { TABS } from './tabs.js';
-import { verificationAlert } from './verification.js';
+import { startVerification, verificationAlert } from './verification.js';
 import { createView } from './view.js';
 import { words } from './words.js';
 
@@ -21,6 +21,9 @@ const REDRAW_TIMEOUT_MILLIS = 1500;
 
 /** The statuses with which a service reports that the user may no longer read a record. */
 const ACCESS_LOST = [403, 404];
+
+/** An erased record starts on a tab that is not printed. */
+const PRINTABLE_TABS = ['summary', 'billing'];
 
 const requestedTab = () => new URLSearchParams(location.search).get('tab');
 
@@ -57,7 +60,7 @@ class TabSet {
 
   /** @param {Tab} tab */
   #panel(tab) {
-    const panel = this.#panels.get(tab) ?? el('div', { class: tab === this.#tabs[0] ? 'panel start' : 'panel screen', 'data-tab': tab.id },
+    const panel = this.#panels.get(tab) ?? el('div', { class: tab === this.#tabs[0] && PRINTABLE_TABS.includes(tab.id) ? 'panel' : 'panel screen', 'data-tab': tab.id },
       later(() => tab.render(this.#view), (/** @type {unknown} */ nodes) => nodes));
     this.#panels.set(tab, panel);
     return panel;
@@ -142,6 +145,7 @@ export class RecordFrame {
     }
     this.#reads.drawn = read;
     this.#current?.lifetime.abort();
+    startVerification(view, this.#current?.view);
     this.#current = { view, tabs, lifetime };
     if (previous) tabs.select(); // The user may have changed the tab in the meantime.
     await this.#display(view, tabs, !previous);

@@ -7,6 +7,7 @@ import { words } from './words.js';
 
 /** @typedef {import('./view.js').View} View */
 /** @typedef {'verified' | 'checking' | 'partial' | 'unchecked' | 'failed'} State */
+/** @typedef {{badge: HTMLElement, alert: HTMLElement, failures: () => HTMLElement[]}} Verification */
 
 const SYMBOLS = { verified: '✓', checking: '…', partial: '!', unchecked: '?', failed: '✕' };
 
@@ -29,35 +30,45 @@ function openDetails(details) {
   const box = dialog(words.verification, details, el('p', { class: 'buttons' }, button(words.close, () => box.close(), { autofocus: true })));
 }
 
-/** @param {View} view */
-function start(view) {
-  const details = el('div', { class: 'verification-details' }, checkRecord(view));
+/**
+ * @param {View} view
+ * @param {HTMLElement[]} earlierFailures stay displayed until this verification has a result
+ * @returns {Verification}
+ */
+function start(view, earlierFailures) {
+  const details = el('div', { class: 'verification-details' }, checkRecord(view, earlierFailures.length > 0));
   // A dialog that is open during a redraw must not keep the findings about the previous version of the record.
   document.querySelector('dialog .verification-details')?.replaceWith(details);
   const badge = button('', () => openDetails(details), { class: 'verification', 'aria-haspopup': 'dialog', 'data-key': 'verification' });
   const alert = el('div', { class: 'notices verification-alert' });
+  const failures = () => (['checking', 'unchecked'].includes(stateOf(details)) ? earlierFailures : [...details.querySelectorAll('[data-finding="failed"]')]);
   const update = () => {
-    const state = stateOf(details);
+    const state = failures().length > 0 ? 'failed' : stateOf(details);
     badge.dataset.state = state;
     badge.replaceChildren(el('span', { 'aria-hidden': 'true' }, SYMBOLS[state]), words.verificationStates[state]);
-    const failures = [...details.querySelectorAll('[data-finding="failed"]')].map((each) => el('div', {}, [...each.childNodes].map((node) => node.cloneNode(true))));
-    alert.replaceChildren(failures.length === 0 ? '' : el('div', { class: 'alarm warning', role: 'alert' },
-      el('p', {}, words.verificationFailed), failures, button(words.showDetails, () => openDetails(details))));
+    const copies = failures().map((each) => el('div', {}, [...each.childNodes].map((node) => node.cloneNode(true))));
+    alert.replaceChildren(copies.length === 0 ? '' : el('div', { class: 'alarm warning', role: 'alert' },
+      el('p', {}, words.verificationFailed), copies, button(words.showDetails, () => openDetails(details))));
   };
   details.addEventListener('finding', update);
   update();
-  return { badge, alert };
+  return { badge, alert, failures };
 }
 
-/** @type {WeakMap<View, {badge: HTMLElement, alert: HTMLElement}>} */
+/** @type {WeakMap<View, Verification>} */
 const verifications = new WeakMap();
 
-/** @param {View} view */
-function verificationOf(view) {
-  const verification = verifications.get(view) ?? start(view);
-  verifications.set(view, verification);
-  return verification;
+/**
+ * Starts the verification of a view. A redraw does not clear a failure: only a new result does.
+ *
+ * @param {View} view
+ * @param {View} [previous] the view that this one replaces
+ */
+export function startVerification(view, previous) {
+  verifications.set(view, start(view, previous ? verificationOf(previous).failures() : []));
 }
+
+const verificationOf = (/** @type {View} */ view) => /** @type {Verification} */ (verifications.get(view));
 
 /**
  * Returns the badge, which opens the details. It is green only if nothing is wrong, missing or unchecked.
