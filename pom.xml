@@ -140,6 +140,7 @@
     <staedi.version>1.26.0</staedi.version>
     <swagger-ui.version>5.35.1</swagger-ui.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <uplot.version>1.6.30</uplot.version>
     <vertx.version>5.0.12</vertx.version>
     <vertx-edges.version>5.0.10</vertx-edges.version>
     <vertx-kafka-client.version>5.0.8</vertx-kafka-client.version>
@@ -554,6 +555,11 @@
           <groupId>org.webjars.npm</groupId>
           <artifactId>qr-creator</artifactId>
           <version>${qr-creator.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>uplot</artifactId>
+          <version>${uplot.version}</version>
         </dependency>
         <dependency>
           <groupId>com.nimbusds</groupId>

@@ -41,6 +41,10 @@
       <artifactId>qr-creator</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+    </dependency>
+    <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-member</artifactId>
       <type>test-jar</type>

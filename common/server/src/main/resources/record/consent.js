@@ -7,13 +7,15 @@ import {
 import { el } from './element.js';
 import { name, source } from './entry.js';
 import { button, list, part, quiet } from './parts.js';
-import { dayOrTime } from './said.js';
+import { isAdvanceDirective } from './reading/alert.js';
+import { formatDateTime } from './reading/time.js';
 import { words } from './words.js';
 
 /** What a Consent does, in words. */
 export function effect(entry, consortium) {
-  if (entry.effect === 'enforced') return words.enforced(consortium.names(namedMembers(entry.resource)), dayOrTime(entry.resource.provision.period?.end));
-  return hasEnded(entry) ? words.consentOver : words.notEnforced;
+  if (entry.effect === 'enforced') return words.enforced(consortium.names(namedMembers(entry.resource)), formatDateTime(entry.resource.provision.period?.end));
+  if (hasEnded(entry)) return words.consentOver;
+  return isAdvanceDirective(entry.resource) ? words.advanceDirective : words.notEnforced;
 }
 
 function heading(entry, { consortium, record }) {

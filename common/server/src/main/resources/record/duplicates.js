@@ -3,7 +3,9 @@
 import { el } from './element.js';
 import { decide } from './join.js';
 import { button, later, link, quiet } from './parts.js';
-import { address, day, many, person } from './said.js';
+import { formatAddress, formatName } from './reading/datatypes.js';
+import { many } from './reading/json.js';
+import { formatDate } from './reading/time.js';
 import { words } from './words.js';
 
 /**
@@ -25,11 +27,11 @@ const genders = words.gender;
 
 /** @type {[string, (patient: Patient) => (string | undefined)[]][]} */
 const FIELDS = [
-  [words.patientName, (patient) => many(patient.name).map(person)],
-  [words.birthDate, (patient) => [day(patient.birthDate)]],
+  [words.patientName, (patient) => many(patient.name).map(formatName)],
+  [words.birthDate, (patient) => [formatDate(patient.birthDate)]],
   [words.sex, (patient) => [genders[patient.gender]]],
   [words.birthOrder, (patient) => [patient.multipleBirthInteger?.toString()]],
-  [words.address, (patient) => many(patient.address).map(address)],
+  [words.address, (patient) => many(patient.address).map(formatAddress)],
   [words.phone, (patient) => contacts(patient, 'phone')],
   [words.email, (patient) => contacts(patient, 'email')],
   [words.numbers, (patient) => many(patient.identifier).map((each) => [each.type?.text, each.value, each.system && `(${each.system})`].filter(Boolean).join(' '))],

@@ -2,8 +2,8 @@
 
 import { changeDialog, hasNumbers, submission } from './change.js';
 import { el } from './element.js';
-import { isRawMessage, title } from './resource.js';
-import { field } from './said.js';
+import { isRawMessage } from './record.js';
+import { elementLabel } from './reading/elements.js';
 import { exactNumber, parseExactly } from './server.js';
 import { words } from './words.js';
 
@@ -25,7 +25,7 @@ export function corrected(tree, changes) {
   return changes.reduce((node, { path, value }) => set(node, path, value), tree);
 }
 
-const label = (path) => path.filter((key) => !/^\d+$/.test(key)).map(field).join(' › ');
+const label = (path) => path.filter((key) => !/^\d+$/.test(key)).map(elementLabel).join(' › ');
 
 /** Returns the control for one value. Its `changes` are empty if the user left the value alone. */
 function input({ path, value }) {
@@ -48,7 +48,7 @@ export function answerRefusal(report, view) {
   changeDialog(view, {
     title: words.answer,
     submit: words.sendAgain,
-    fields: report.entries.map(({ resource }, index) => el('fieldset', {}, el('legend', {}, title(resource)), inputs[index].map((each) => each.row))),
+    fields: report.entries.map(({ resource }, index) => el('fieldset', {}, el('legend', {}, view.record.title({ card: report.card, resource })), inputs[index].map((each) => each.row))),
     prepare: async () => {
       const { entries } = hasNumbers(report.entries) ? await view.server.ask(`/v1/proposals/${report.change}`, { parse: parseExactly }) : report;
       const resources = entries.map(({ resource }, index) => corrected(resource, inputs[index].flatMap((each) => each.changes())));

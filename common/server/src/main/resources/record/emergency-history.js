@@ -4,7 +4,8 @@ import { endButton } from './consent-dialog.js';
 import { consentsOf, hasEnded, isEmergency, namedMembers } from './consent-terms.js';
 import { el } from './element.js';
 import { later, list, part } from './parts.js';
-import { dayOrTime, many, time } from './said.js';
+import { many } from './reading/json.js';
+import { formatDateTime, formatInstant } from './reading/time.js';
 import { oncePerView } from './view.js';
 import { words } from './words.js';
 
@@ -58,7 +59,7 @@ const loadEmergencies = oncePerView(async ({ record, server, isPatient, isLimite
 function describe({ organizations, since, until, active, reason, consent }, view) {
   const who = view.consortium.names(organizations);
   return [
-    el('p', {}, words.emergencyOpened(who, since && time(since), reason), ' ', active ? until && words.emergencyRuns(dayOrTime(until)) : words.emergencyOver),
+    el('p', {}, words.emergencyOpened(who, since && formatInstant(since), reason), ' ', active ? until && words.emergencyRuns(formatDateTime(until)) : words.emergencyOver),
     consent && endButton(consent, view, words.emergencyStop, words.emergencyStopAsk(who)),
   ];
 }

@@ -1,16 +1,17 @@
 // One entry of a record: what it says, who recorded it, what others remarked, and all of it on demand.
 
 import { correctMistake } from './change.js';
+import { labels } from './chart/words.js';
 import { confidentiality } from './consent-terms.js';
+import { entryActions } from './editing/actions.js';
 import { el } from './element.js';
 import { history } from './history.js';
 import { originalParts } from './original.js';
-import { button, dialog } from './parts.js';
+import { button, dialog, later } from './parts.js';
 import { mayCorrect } from './permissions.js';
 import { checkEntry } from './proof.js';
+import { formatInstant } from './reading/time.js';
 import { group } from './record.js';
-import { detail } from './resource.js';
-import { field, said, time } from './said.js';
 import { words } from './words.js';
 
 /** What organizations found odd, each sentence once. */
@@ -20,33 +21,51 @@ export const remarks = (entries, consortium) => [...group(entries.flatMap((each)
 /** Who recorded an entry, and what the others said of it. */
 export function source(entry, view) {
   return [
-    el('small', {}, words.recordedBy(view.consortium.name(entry.author), entry.at && time(entry.at))),
+    el('small', {}, words.recordedBy(view.consortium.name(entry.author), entry.at && formatInstant(entry.at))),
     remarks([entry], view.consortium).map((text) => el('small', { class: 'remark' }, text)),
   ];
 }
 
-/** A name that opens all that an entry says. */
-export const name = (entry, view, text = view.record.title(entry)) => [el('button', { type: 'button', class: 'name', onclick: () => open(entry, view) }, text),
-  confidentiality(entry.resource) && [' ', el('span', { class: 'label' }, words.levels[confidentiality(entry.resource)])]];
+/** Returns the labels that change the meaning of an entry, such as "ruled out", and its confidentiality. */
+const qualifiers = (entry, view) => [...view.record.read(entry).labels, words.levels[confidentiality(entry.resource)]].filter(Boolean)
+  .map((text) => [' ', el('span', { class: 'label' }, text)]);
+
+/** Returns a button that opens the details of an entry. A name never appears without its qualifiers. */
+export const name = (entry, view, text = view.record.title(entry)) => [
+  el('button', { type: 'button', class: 'name', onclick: () => open(entry, view) }, text), qualifiers(entry, view)];
+
+/** Returns the comments of an entry's authors. */
+export const notes = (entry, view) => view.record.read(entry).notes.map((text) => el('span', { class: 'entry-note' }, text));
+
+const details = (entry, view) => [el('div', { class: 'entry-details' }, view.record.read(entry).details.join(' · ')), notes(entry, view)];
 
 /** An entry in a list. */
-export const item = (entry, view) => [name(entry, view), el('div', {}, detail(entry.resource)), source(entry, view)];
+export const item = (entry, view) => [
+  name(entry, view), el('span', { class: 'entry-actions' }, entryActions(entry, view)), details(entry, view), source(entry, view)];
 
-const UNSEEN = new Set(['resourceType', 'id', 'meta', 'text', 'extension', 'contained', 'subject', 'patient', 'beneficiary', 'encounter']);
+/** Returns a disclosure whose content is created when it is first opened. */
+function lazyDetails(title, create) {
+  const box = el('details', { ontoggle: () => { if (box.open && box.children.length === 1) box.append(create()); } }, el('summary', {}, title));
+  return box;
+}
+
+async function elements(entry, view) {
+  const { allElements } = await import('./chart/element-list.js');
+  return allElements(entry.resource, (reference) => {
+    const target = view.record.target(entry, reference);
+    return target && { title: view.record.title(target), open: () => open(target, view) };
+  });
+}
 
 function open(entry, view) {
-  const fields = Object.entries(entry.resource)
-    .filter(([key]) => !UNSEEN.has(key))
-    .map(([key, value]) => [field(key), said(value)])
-    .filter(([, text]) => text && text.length < 2000);
-  const older = el('details', { ontoggle: () => { if (older.open && older.children.length === 1) older.append(history(view, entry)); } }, el('summary', {}, words.history));
   const box = dialog(view.record.title(entry),
-    el('dl', {}, fields.map(([key, text]) => el('div', {}, el('dt', {}, key), el('dd', {}, text)))),
-    source(entry, view),
+    el('div', { class: 'entry-summary', tabindex: '-1', autofocus: true }, qualifiers(entry, view), details(entry, view), source(entry, view)),
+    later(() => elements(entry, view), (list) => list),
     checkEntry(entry, view),
     originalParts(entry, view),
-    older,
+    lazyDetails(labels.source, () => el('pre', { class: 'source' }, JSON.stringify(entry.resource, null, 2))),
+    lazyDetails(words.history, () => history(view, entry)),
     el('p', { class: 'buttons' },
       mayCorrect(view.claims) && entry.author === view.record.organization && view.record.isOwn(entry.card) && correctMistake(entry, view),
-      button(words.close, () => box.close(), { autofocus: true })));
+      button(words.close, () => box.close())));
 }

@@ -1,12 +1,13 @@
 // The patient search. Linked records are listed as one patient.
 
+import { describeGaps } from './chart/notices.js';
 import { el } from './element.js';
 import { joining } from './join.js';
 import { button, failure, link, quiet } from './parts.js';
 import { invalidDate, searches } from './patient-query.js';
-import { gaps } from './person.js';
 import { isLinkHolder } from './record.js';
-import { called, day } from './said.js';
+import { patientName } from './reading/patient.js';
+import { formatDate } from './reading/time.js';
 import { words } from './words.js';
 
 const COUNT = 50;
@@ -59,19 +60,19 @@ async function search(server, queries) {
 
 const numbersOf = (patients) => [...new Set(patients.flatMap((each) => each.identifier ?? []).map((each) => each.value))].filter((each) => !UUID.test(each)).slice(0, 3).join(', ');
 
-const described = (patient) => [called(patient) || words.nameless, patient.birthDate && words.born(day(patient.birthDate)), numbersOf([patient])].filter(Boolean).join(', ');
+const described = (patient) => [patientName(patient) || words.nameless, patient.birthDate && words.born(formatDate(patient.birthDate)), numbersOf([patient])].filter(Boolean).join(', ');
 
 /** Linked Patients with other demographics than the first. A link that is still under review must not hide a person. */
 export function linkedOthers([first, ...others]) {
-  const demographics = (patient) => JSON.stringify([called(patient), patient.birthDate, patient.gender]);
+  const demographics = (patient) => JSON.stringify([patientName(patient), patient.birthDate, patient.gender]);
   return others.filter((each) => demographics(each) !== demographics(first));
 }
 
 const row = (patients) => {
   const [patient] = patients;
   const numbers = numbersOf(patients);
-  return el('li', {}, link(called(patient) || words.nameless, `?patient=${encodeURIComponent(patient.id)}`),
-    el('div', {}, [patient.birthDate && words.born(day(patient.birthDate)), words.gender[patient.gender], patient.address?.[0]?.city].filter(Boolean).join(' · ')),
+  return el('li', {}, link(patientName(patient) || words.nameless, `?patient=${encodeURIComponent(patient.id)}`),
+    el('div', {}, [patient.birthDate && words.born(formatDate(patient.birthDate)), words.gender[patient.gender], patient.address?.[0]?.city].filter(Boolean).join(' · ')),
     numbers && el('small', {}, `${words.numbers}: ${numbers}`),
     linkedOthers(patients).map((other) => el('div', {}, `${words.linkedTo}: `, link(described(other), `?patient=${encodeURIComponent(other.id)}`))));
 };
@@ -79,7 +80,7 @@ const row = (patients) => {
 function resultList(view, found, { count, none, again }) {
   const choices = found.people.map(([patient]) => [patient, described(patient)]);
   return [
-    found.missing.length > 0 && el('p', { class: 'alarm' }, `${words.notCompleteSearch}: ${gaps(found.missing).join('; ')}.`),
+    found.missing.length > 0 && el('p', { class: 'alarm' }, `${words.notCompleteSearch}: ${describeGaps(found.missing).join('; ')}.`),
     found.people.length > 0 ? [quiet(count(found.people.length)), el('ul', { class: 'patients' }, found.people.map(row))] : none,
     choices.length > 1 && !view.isLimited && joining(view, choices, again),
     found.isCut && quiet(words.tooMany),

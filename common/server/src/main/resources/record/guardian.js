@@ -3,7 +3,8 @@
 import { el } from './element.js';
 import { later, link, list } from './parts.js';
 import { readRecord } from './record.js';
-import { called, day } from './said.js';
+import { patientName } from './reading/patient.js';
+import { formatDate } from './reading/time.js';
 import { words } from './words.js';
 
 /** @typedef {import('./record.js').Record} PatientRecord */
@@ -32,7 +33,7 @@ async function readRecords(server) {
 /** @param {PatientRecord} record */
 function patientRow(record) {
   const patient = record.patient?.resource ?? {};
-  return [link(called(patient) || words.nameless, `?card=${record.cards[0].card}`), patient.birthDate && el('div', {}, words.born(day(patient.birthDate)))];
+  return [link(patientName(patient) || words.nameless, `?card=${record.cards[0].card}`), patient.birthDate && el('div', {}, words.born(formatDate(patient.birthDate)))];
 }
 
 /** @param {Server} server */

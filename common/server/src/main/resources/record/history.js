@@ -3,15 +3,16 @@
 import { story } from './difference.js';
 import { el } from './element.js';
 import { later, list, part } from './parts.js';
-import { time } from './said.js';
+import { loadStructures } from './reading/elements.js';
+import { formatInstant } from './reading/time.js';
 import { words } from './words.js';
 
 const erasures = ({ changes }) => changes.filter((each) => each.erasure);
 
 /** Read once for a record: it may be long. */
 async function read(view) {
-  view.history ??= Promise.all(view.record.cards.map((card) => view.server.ask(`/v1/cards/${card.card}/history`)))
-    .then((answers) => answers.flatMap((answer) => [...story(answer.changes), ...erasures(answer)].map((version) => ({ ...version, card: answer.card })))
+  view.history ??= Promise.all([loadStructures(), ...view.record.cards.map((card) => view.server.ask(`/v1/cards/${card.card}/history`))])
+    .then(([structures, ...answers]) => answers.flatMap((answer) => [...story(answer.changes, structures), ...erasures(answer)].map((version) => ({ ...version, card: answer.card })))
       .sort((one, other) => (other.at ?? 0) - (one.at ?? 0)));
   return view.history.catch((problem) => {
     view.history = null;
@@ -32,7 +33,7 @@ const what = (each, view) => [
 
 const version = (view) => (each) => [
   each.erasure ? el('strong', {}, erasureOf(each)) : what(each, view),
-  el('small', {}, [view.consortium.name(each.author), each.at && time(each.at)].filter(Boolean).join(', ')),
+  el('small', {}, [view.consortium.name(each.author), each.at && formatInstant(each.at)].filter(Boolean).join(', ')),
 ];
 
 /** @param entry the one whose versions are wanted; else those of the whole record */

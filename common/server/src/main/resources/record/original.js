@@ -2,8 +2,8 @@
 
 import { el } from './element.js';
 import { button, later, quiet } from './parts.js';
-import { isOriginal } from './resource.js';
-import { many } from './said.js';
+import { isOriginal } from './record.js';
+import { many } from './reading/json.js';
 import { words } from './words.js';
 
 /** @typedef {import('./view.js').Entry} Entry */

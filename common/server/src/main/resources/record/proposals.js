@@ -6,8 +6,8 @@ import { el } from './element.js';
 import { erasureOf } from './history.js';
 import { button, failure, later, list, part } from './parts.js';
 import { mayCorrect } from './permissions.js';
-import { detail } from './resource.js';
-import { day, time } from './said.js';
+import { summarize } from './reading/reading.js';
+import { formatDate, formatInstant } from './reading/time.js';
 import { words } from './words.js';
 
 const where = (entry, view) => {
@@ -33,27 +33,27 @@ export function waitingPart(view) {
   const { unconfirmed, organization } = view.record;
   if (!unconfirmed.length) return null;
   return part(words.waiting, list(unconfirmed, (entry) => [
-    el('strong', {}, view.record.title(entry)), el('div', {}, detail(entry.resource)),
+    el('strong', {}, view.record.title(entry)), el('div', {}, summarize(view.record.read(entry))),
     el('div', { class: 'state' }, where(entry, view)),
-    el('small', {}, words.recordedBy(view.consortium.name(entry.author), entry.at && time(entry.at))),
+    el('small', {}, words.recordedBy(view.consortium.name(entry.author), entry.at && formatInstant(entry.at))),
     mayCorrect(view.claims) && entry.author === organization && entry.state !== 'endorsed' && withdraw(entry.version, view),
   ]));
 }
 
 /** What this organization can read of a change. */
 const content = (report, view) => (report.entries?.length
-  ? el('ul', { class: 'differences' }, report.entries.map(({ resource }) => el('li', {}, el('strong', {}, view.record.title({ card: report.card, resource })), ' ', detail(resource))))
+  ? el('ul', { class: 'differences' }, report.entries.map(({ resource }) => el('li', {}, el('strong', {}, view.record.title({ card: report.card, resource })), ' ', summarize(view.record.read({ card: report.card, resource })))))
   : el('p', { class: 'quiet' }, report.content === 'erased' ? words.contentErased : words.contentClosed));
 
 const erasure = (report, view) => [el('strong', {}, erasureOf(report)),
-  Object.entries(report.erasure.keepUntil ?? {}).map(([who, until]) => el('div', {}, words.mustKeep(view.consortium.name(who), day(until))))];
+  Object.entries(report.erasure.keepUntil ?? {}).map(([who, until]) => el('div', {}, words.mustKeep(view.consortium.name(who), formatDate(until))))];
 
 const lost = (view) => (report) => [
   report.erasure ? erasure(report, view) : content(report, view),
   el('div', { class: 'state' }, `${words.outcomes[report.outcome?.code] ?? report.outcome?.sentence ?? report.state}`, report.outcome?.why && el('span', { lang: 'en' }, ` (${report.outcome.why})`)),
   report.refusals.length ? reasons(report, view.consortium) : null,
   !view.isPatient && report.author === view.record.organization && view.record.isOwn(report.card) && report.entries?.length > 0 && button(words.answer, () => answerRefusal(report, view)),
-  el('small', {}, words.recordedBy(view.consortium.name(report.author), report.at && time(report.at))),
+  el('small', {}, words.recordedBy(view.consortium.name(report.author), report.at && formatInstant(report.at))),
 ];
 
 /** A change that was proposed again under another id is not lost. */

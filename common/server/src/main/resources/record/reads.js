@@ -3,7 +3,7 @@
 import { el } from './element.js';
 import { later, part, quiet, table } from './parts.js';
 import { group } from './record.js';
-import { time } from './said.js';
+import { formatInstant } from './reading/time.js';
 import { oncePerView } from './view.js';
 import { words } from './words.js';
 
@@ -35,10 +35,10 @@ const isRead = ({ action = 'read' }) => ['read', 'emergency'].includes(action);
 const marked = (who, { actor }) => (words.actors[actor] ? `${who} (${words.actors[actor]})` : who);
 
 const readersTable = (entries, who) => table([words.reader, words.times, words.last, words.purpose], readers(entries.filter(isRead)),
-  (each) => [marked(who(each), each), String(each.times), time(each.at), purpose(each.reason)], words.noReads, 10);
+  (each) => [marked(who(each), each), String(each.times), formatInstant(each.at), purpose(each.reason)], words.noReads, 10);
 
 const writersTable = (entries, who) => table([words.reader, words.action, words.when], entries.filter((each) => !isRead(each)).sort((one, other) => other.at - one.at),
-  (each) => [marked(who(each), each), words.actions[each.action] ?? each.action, time(each.at)], words.noReads, 10);
+  (each) => [marked(who(each), each), words.actions[each.action] ?? each.action, formatInstant(each.at)], words.noReads, 10);
 
 const localLog = oncePerView(async (view) => (await Promise.all(view.record.cards.map((card) => view.server.ask(`/v1/cards/${card.card}/reads?writes=true`))))
   .flatMap((each) => each.reads));

@@ -1,10 +1,10 @@
 // The frame around an open record: the patient banner, the tab bar and the selected tab.
 
+import { banner } from './chart/banner.js';
 import { el } from './element.js';
 import { scopeNotice } from './limited-record.js';
 import { paperPart } from './paper.js';
 import { button, failure, later, tabLink, whenLoaded } from './parts.js';
-import { personPart } from './person.js';
 import { readRecord } from './record.js';
 import { replaceKeepingState } from './redraw.js';
 import { TABS } from './tabs.js';
@@ -155,7 +155,7 @@ export class RecordFrame {
   async #display(view, tabs, isFirst) {
     this.#refreshFailure.replaceChildren();
     this.#printCopy.replaceChildren();
-    const nodes = [this.#notices, this.#refreshFailure, personPart(view), verificationAlert(view), scopeNotice(view), tabs.bar, tabs.content, this.#printCopy, paperPart(view)]
+    const nodes = [this.#notices, this.#refreshFailure, banner(view), verificationAlert(view), scopeNotice(view), tabs.bar, tabs.content, this.#printCopy, paperPart(view)]
       .flat(Infinity).filter(Boolean);
     if (isFirst) {
       this.#main.replaceChildren(...nodes);

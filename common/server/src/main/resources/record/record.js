@@ -1,6 +1,10 @@
 // One person's record: everything on all cards that are joined, as this organization may see it.
 
-import { isMistaken, isRawMessage, title, when } from './resource.js';
+import { many } from './reading/json.js';
+import { isDeceased } from './reading/patient.js';
+import { read } from './reading/reading.js';
+import { isEnteredInError } from './reading/status.js';
+import { newestFirst } from './reading/time.js';
 import { words } from './words.js';
 
 /** What a reference names on its card, however it was signed: Type/id, an address, or the id alone of urn:uuid:id. */
@@ -17,11 +21,11 @@ export function group(all, key) {
   return groups;
 }
 
-/** Texts of dates sort like dates. */
-function newestFirst(entries) {
-  const dated = entries.map((entry) => [when(entry.resource), entry]);
-  return dated.sort(([one], [other]) => (one < other ? 1 : one > other ? -1 : 0)).map(([, entry]) => entry);
-}
+/** Whether a resource holds an imported message or FHIR document. */
+export const isOriginal = (resource) => many(resource.category ?? resource.type)[0]?.coding?.[0]?.system === 'https://countersign.health/originals';
+
+/** A raw message is opened from its entries, and is left out of the clinical lists. */
+export const isRawMessage = (resource) => resource.resourceType === 'Media' && isOriginal(resource);
 
 /** Who somebody is, is erased only with the whole card. */
 export const isErased = (card) => card.flags.some((flag) => flag.code === 'erased' && flag.section === 'identity');
@@ -42,6 +46,7 @@ export async function readRecord(server, card) {
 export class Record {
   #byName = new Map();
   #standing;
+  #readings = new WeakMap();
 
   /** @param unread how many cards of this person could not be read */
   constructor(cards, unread = 0) {
@@ -55,10 +60,18 @@ export class Record {
     this.flags = [...cards.flatMap((each) => each.flags), ...Array(unread).fill({ code: 'card-unread' })];
     const all = (list) => cards.flatMap((card) => Object.entries(card.sections)
       .flatMap(([section, each]) => each[list].map((entry) => ({ ...entry, section, card: card.card }))));
+    /** @type {any[]} */
     this.entries = newestFirst(all('entries'));
     this.unconfirmed = all('unconfirmed');
-    this.entries.forEach((entry) => this.#byName.set(`${entry.card} ${entry.id}`, entry).set(`${entry.card} ${entry.type}/${entry.id}`, entry));
-    this.#standing = group(this.entries.filter((each) => !isMistaken(each.resource) && !isRawMessage(each.resource) && !isLinkHolder(each.resource)), (each) => each.type);
+    [...this.unconfirmed, ...this.entries].forEach((entry) => this.#byName.set(`${entry.card} ${entry.id}`, entry).set(`${entry.card} ${entry.type}/${entry.id}`, entry));
+    this.#standing = group(this.entries.filter((each) => !isEnteredInError(each.resource) && !isRawMessage(each.resource) && !isLinkHolder(each.resource)), (each) => each.type);
+    /** The time for which the entries are read, in milliseconds since the epoch. */
+    this.now = Date.now();
+    // A death that one organization recorded applies to the whole record, unless the linked cards may be different people.
+    const isOnePerson = this.cardsWithFlag('link-contradictory').length === 0;
+    const { deceasedBoolean, deceasedDateTime } = (isOnePerson && this.of('Patient').find((each) => isDeceased(each.resource)))?.resource ?? {};
+    /** The Patient resource against which the entries are read. */
+    this.subject = { ...this.patient?.resource, ...deceasedBoolean && { deceasedBoolean }, ...deceasedDateTime && { deceasedDateTime } };
   }
 
   reads(section) { return this.cards[0].sections[section].readable; }
@@ -82,13 +95,20 @@ export class Record {
   /** The entry that another one refers to. */
   target(entry, reference) { return this.#byName.get(`${entry.card} ${target(reference)}`); }
 
-  /** The name of an entry; a medicine may be described by another one. */
-  title(entry) {
-    if (isLinkHolder(entry.resource)) return words.linkHolder;
-    const medicine = this.target(entry, entry.resource.medicationReference);
-    const described = medicine?.type === 'Medication' && (medicine.resource.code || medicine.resource.ingredient);
-    return title(described ? medicine.resource : entry.resource);
+  /**
+   * Returns the text that a clinician reads for an entry, or for an earlier or a proposed version of it.
+   *
+   * @returns {import('./reading/reading.js').Reading}
+   */
+  read(entry) {
+    if (!this.#readings.has(entry.resource)) {
+      const resolve = (reference) => this.target(entry, reference)?.resource;
+      this.#readings.set(entry.resource, read(entry.resource, { now: this.now, patient: this.subject, resolve }));
+    }
+    return this.#readings.get(entry.resource);
   }
+
+  title(entry) { return isLinkHolder(entry.resource) ? words.linkHolder : this.read(entry).title; }
 
   /** The Patient who says most: two cards that are joined have several. */
   get patient() {

@@ -9,7 +9,7 @@ import {
 import { el } from './element.js';
 import { item, name, source } from './entry.js';
 import { button, list, part, quiet } from './parts.js';
-import { dayOrTime } from './said.js';
+import { formatDateTime } from './reading/time.js';
 import { mayLackEntries } from './warnings.js';
 import { words } from './words.js';
 
@@ -63,7 +63,7 @@ function openGuardianDialog(view) {
 function permitRow(entry, view) {
   const { resource } = entry;
   const who = [view.consortium.names(namedMembers(resource)), ...namedGuardians(resource).map(words.guardianNamed)].filter(Boolean).join(', ');
-  const effect = words.restrictedPermitEffect(permittedLevel(resource) === 'V', dayOrTime(resource.provision.period?.end));
+  const effect = words.restrictedPermitEffect(permittedLevel(resource) === 'V', formatDateTime(resource.provision.period?.end));
   return [name(entry, view, who), el('div', {}, effect), source(entry, view),
     !view.isGuardian && endButton(entry, view, words.restrictedPermitEnd, words.restrictedPermitEndAsk(who))];
 }

@@ -7,7 +7,7 @@ import { consentsOf, excludedMembers, exclusion, isOptOut, isRestriction, OPT_OU
 import { el } from './element.js';
 import { name, source } from './entry.js';
 import { button, list, part, quiet } from './parts.js';
-import { dayOrTime } from './said.js';
+import { formatDateTime } from './reading/time.js';
 import { words } from './words.js';
 
 /** @typedef {import('./view.js').View} View */
@@ -81,7 +81,7 @@ function openOptOutDialog(view) {
  * @param {View} view
  */
 function restrictionRow(entry, view) {
-  const until = dayOrTime(entry.resource.provision?.period?.end);
+  const until = formatDateTime(entry.resource.provision?.period?.end);
   if (isOptOut(entry)) {
     return [name(entry, view, words.optOutHeading), el('div', {}, words.optOutEffect(until)), source(entry, view),
       endButton(entry, view, words.optOutEnd, words.optOutEndAsk)];

@@ -1,18 +1,19 @@
 // The tabs of a record: what each one shows, and who sees it.
 
-import { claimsPart } from './claims.js';
+import { billingTab } from './chart/billing.js';
+import { medicationsTab, otherEntriesPart } from './chart/lists.js';
+import { resultsTab } from './chart/results-tab.js';
+import { summaryTab } from './chart/summary.js';
+import { visitsTab } from './chart/visits.js';
 import { consentPart } from './consent.js';
-import { el } from './element.js';
 import { emergencyHistoryPart } from './emergency-history.js';
 import { item } from './entry.js';
 import { historyPart } from './history.js';
-import { appointmentsPart, medicinesPart, newsPart, problemsPart, restPart, vaccinationsPart } from './medical.js';
 import { list, onScreen, part } from './parts.js';
 import { mayRead } from './permissions.js';
 import { refusedPart, waitingPart } from './proposals.js';
 import { readsPart } from './reads.js';
 import { restrictedEntriesPart } from './restricted-entries.js';
-import { resultsPart } from './results.js';
 import { sharingPart } from './sharing.js';
 import { words } from './words.js';
 
@@ -34,17 +35,6 @@ const hasSummary = ({ record }) => !record.isErased && record.reads('medical');
 
 /** @type {(view: View, title: string, type: string) => unknown} */
 const entriesPart = (view, title, type) => part(title, list(view.record.of(type), (/** @type {import('./view.js').Entry} */ each) => item(each, view), words.noneShown));
-
-/** @param {View} view */
-function summary(view) {
-  const may = (/** @type {string[]} */ ...types) => mayRead(view.claims, ...types);
-  return [
-    el('div', { class: 'columns' },
-      el('div', {}, may('MedicationRequest', 'MedicationStatement') && medicinesPart(view), may('Condition') && problemsPart(view)),
-      !view.isLimited && newsPart(view)),
-    may('Observation') && resultsPart(view), vaccinationsPart(view), may('Appointment') && appointmentsPart(view), waitingPart(view), onScreen(restPart(view)),
-  ];
-}
 
 /**
  * The access log needs access to the whole record.
@@ -70,12 +60,12 @@ const history = (view) => [!view.record.isErased && [waitingPart(view), !view.is
  * @type {Tab[]}
  */
 export const TABS = [
-  { id: 'summary', isShown: hasSummary, render: summary },
-  { id: 'results', isShown: reads('medical', 'Observation', 'DiagnosticReport'), render: resultsPart },
-  { id: 'medications', isShown: reads('medical', 'MedicationRequest', 'MedicationStatement'), render: medicinesPart },
+  { id: 'summary', isShown: hasSummary, render: summaryTab },
+  { id: 'results', isShown: reads('medical', 'Observation', 'DiagnosticReport'), render: resultsTab },
+  { id: 'medications', isShown: reads('medical', 'MedicationRequest', 'MedicationStatement'), render: medicationsTab },
   { id: 'documents', isShown: reads('medical', 'DocumentReference'), render: (view) => entriesPart(view, words.tabs.documents, 'DocumentReference') },
-  { id: 'visits', isShown: reads('medical', 'Encounter', 'Appointment'), render: (view) => [entriesPart(view, words.tabs.visits, 'Encounter'), appointmentsPart(view)] },
-  { id: 'billing', isShown: reads('billing', 'Claim', 'ClaimResponse', 'ExplanationOfBenefit', 'PaymentNotice'), render: (view) => [claimsPart(view), !hasSummary(view) && onScreen(restPart(view))] },
+  { id: 'visits', isShown: reads('medical', 'Encounter', 'Appointment'), render: visitsTab },
+  { id: 'billing', isShown: reads('billing', 'Claim', 'ClaimResponse', 'ExplanationOfBenefit', 'PaymentNotice'), render: (view) => [billingTab(view), !hasSummary(view) && onScreen(otherEntriesPart(view))] },
   { id: 'sharing', isShown: (view) => !view.isLimited || mayRead(view.claims, 'Consent'), render: sharing },
   { id: 'history', isShown: () => true, render: history },
 ];

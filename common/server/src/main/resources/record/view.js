@@ -5,7 +5,7 @@ import { isGuardian, isPatientOrGuardian, isScopeLimited } from './permissions.j
 /**
  * An entry of a card, as `/v1/cards/{card}` returns it. Only a Consent has `effect` and `excluded`.
  *
- * @typedef {{card: string, type: string, id: string, version: string, at?: number, resource: any, effect?: string, excluded?: string[]}} Entry
+ * @typedef {{card: string, type: string, id: string, version: string, author: string, at?: number, resource: any, effect?: string, excluded?: string[]}} Entry
  */
 
 /**

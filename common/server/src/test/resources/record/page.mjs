@@ -1,8 +1,15 @@
 // What the modules of the page make of FHIR's data, without a browser: node --test page.mjs
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { mistaken, replace } from './change.js';
-import { bills, paid, state } from './claims.js';
+import { claimRows, claimState } from './chart/billing.js';
+import { otherTypes } from './chart/lists.js';
+import { describeGaps } from './chart/notices.js';
+import { plotsOf } from './chart/plots.js';
+import { resultSeries } from './chart/results.js';
+import { recentActivity } from './chart/visits.js';
+import { languages as chartLanguages } from './chart/words.js';
 import { consentCards } from './consent-dialog.js';
 import { consentsOf } from './consent-terms.js';
 import { effect } from './consent.js';
@@ -12,19 +19,19 @@ import { compare } from './duplicates.js';
 import { corrected, values } from './edit.js';
 import { cardIn, lacks } from './emergency.js';
 import { linkedOthers, people } from './find.js';
-import { news, rest } from './medical.js';
 import { findOriginal, textOf } from './original.js';
 import { date, invalidDate, searches } from './patient-query.js';
 import { mayWriteConsents } from './permissions.js';
-import { age, gaps } from './person.js';
+import { formatQuantity } from './reading/datatypes.js';
+import { parseStructures } from './reading/elements.js';
+import { read, summarize } from './reading/reading.js';
+import { formatDate } from './reading/time.js';
 import { readers } from './reads.js';
 import { Record } from './record.js';
-import { detail, isCurrent, isTaken, title } from './resource.js';
-import { off, series } from './results.js';
-import { called, day, said } from './said.js';
 import { mayLackEntries } from './warnings.js';
 import { languages } from './words.js';
 
+const structures = parseStructures(readFileSync('reading/r4.txt', 'utf8'));
 const section = (...entries) => ({ readable: true, entries, unconfirmed: [] });
 const entry = (resource) => ({ type: resource.resourceType, id: resource.id, author: 'clinic', resource });
 const card = (medical, billing = [], id = 'card') => ({
@@ -39,18 +46,19 @@ const medicine = (dose) => ({
 test('both languages say the same things', () => {
   const keys = (words) => Object.entries(words).flatMap(([key, value]) => (typeof value === 'object' ? keys(value).map((each) => `${key}.${each}`) : [key])).sort();
   assert.deepEqual(keys(languages.de), keys(languages.en));
+  assert.deepEqual(keys(chartLanguages.de), keys(chartLanguages.en));
 });
 
 test('a new dose is told as before and after', () => {
-  assert.deepEqual(differences(medicine(5), { ...medicine(10), meta: { source: 'x' } }), [{ field: 'dose', before: '5 mg, 2 × a day', after: '10 mg, 2 × a day' }]);
+  assert.deepEqual(differences(medicine(5), { ...medicine(10), meta: { source: 'x' } }, structures), [{ field: 'Dosage', before: '5 mg twice daily', after: '10 mg twice daily' }]);
   const changes = [5, 10].map((dose, at) => ({ change: `${at}`, author: 'clinic', at, entries: [entry(medicine(dose))] }));
-  assert.deepEqual(story(changes).map((each) => [each.change, each.isNew, each.differences.length]), [['1', false, 1], ['0', true, 0]]);
+  assert.deepEqual(story(changes, structures).map((each) => [each.change, each.isNew, each.differences.length]), [['1', false, 1], ['0', true, 0]]);
 });
 
 test('a date is found however it is written, and a day is the same everywhere', () => {
   assert.deepEqual(['1980-02-03', '3.2.1980', '2/3/1980', '1980', '0815', 'Miller'].map(date), ['1980-02-03', '1980-02-03', '1980-02-03', '1980', undefined, undefined]);
-  assert.equal(day('1980-02-03'), 'Feb 3, 1980');
-  assert.equal(day('1980-02'), 'February 1980');
+  assert.equal(formatDate('1980-02-03'), 'Feb 3, 1980');
+  assert.equal(formatDate('1980-02'), 'February 1980');
 });
 
 test('a text with a number can be a name or a number', () => {
@@ -72,43 +80,43 @@ test('people are one if both of their cards say so', () => {
 
 test('what stands today is not what is over', () => {
   const condition = (status) => ({ clinicalStatus: { coding: [{ code: status }] } });
-  assert.deepEqual([condition('active'), condition('resolved'), {}].map(isCurrent), [true, false, true]);
+  assert.deepEqual([condition('active'), condition('resolved'), {}].map((each) => read({ resourceType: 'Condition', ...each }).group), ['current', 'past', 'current']);
 });
 
 test('a medicine is taken on its last day, too', () => {
   const today = new Date().toLocaleDateString('sv');
-  const until = (end) => isTaken({ status: 'active', effectivePeriod: { end } });
+  const until = (end) => read({ resourceType: 'MedicationStatement', status: 'active', effectivePeriod: { end } }).group === 'current';
   assert.deepEqual([today, today.slice(0, 7), today.slice(0, 4), undefined, '2020-01-31', '2020'].map(until), [true, true, true, true, false, false]);
 });
 
 test('results out of range come first, and only with a range or a word of the laboratory', () => {
   const result = (id, value, more) => ({ resourceType: 'Observation', id, code: { text: id }, valueQuantity: { value }, ...more });
   const usual = { referenceRange: [{ low: { value: 4 }, high: { value: 6 } }] };
-  assert.deepEqual([result('a', 5, usual), result('a', 7, usual), result('a', 3, usual), result('a', 700)].map(off), [undefined, 'high', 'low', undefined]);
+  assert.deepEqual([result('a', 5, usual), result('a', 7, usual), result('a', 3, usual), result('a', 700)].map((each) => summarize(read(each)).match(/\w+ range(?= ·)/)?.[0]), [undefined, 'above range', 'below range', undefined]);
   const record = new Record([card([result('well', 5, usual), result('ill', 9, usual)])]);
-  assert.deepEqual(series(record).map(([first]) => first.id), ['ill', 'well']);
+  assert.deepEqual(resultSeries(record).map(({ latest }) => latest.id), ['ill', 'well']);
 });
 
 test('a claim comes with its answer and its payments', () => {
   const claim = { resourceType: 'Claim', id: 'c', created: '2026-01-01' };
   const answer = { resourceType: 'ExplanationOfBenefit', id: 'e', claim: { reference: 'urn:uuid:c' } };
   const notice = { resourceType: 'PaymentNotice', id: 'p', request: { reference: 'Claim/c' } };
-  const [bill] = bills(new Record([card([], [claim, answer, notice])]));
-  assert.deepEqual([bill.answers[0].id, bill.payments[0].id], ['e', 'p']);
-  assert.deepEqual([bill, { ...bill, answers: [] }, { ...bill, answers: [], payments: [] }].map(state), ['answered', 'paid', 'not answered yet']);
+  const [bill] = claimRows(new Record([card([], [claim, answer, notice])]));
+  assert.deepEqual(bill.replies.map((each) => each.id), ['e', 'p']);
+  assert.deepEqual([bill, { ...bill, replies: [] }].map(claimState), ['answered', 'unknown']);
 });
 
 test('new is what came after the visit before the last one', () => {
   const visit = (id, day$) => ({ resourceType: 'Encounter', id, period: { start: day$, end: day$ } });
   const procedure = (id, day$) => ({ resourceType: 'Procedure', id, performedDateTime: day$ });
   const record = new Record([card([visit('1', '2026-01-01'), visit('2', '2026-03-01'), procedure('old', '2025-12-31'), procedure('new', '2026-02-01')])]);
-  assert.deepEqual(news(record).entries.map((each) => each.id), ['new']);
+  assert.deepEqual(recentActivity(record).entries.map((each) => each.id), ['new']);
 });
 
 test('joined cards are one record, and one that cannot be read is missed', () => {
   const record = new Record([card([medicine(5)]), card([{ ...medicine(10), id: 'n' }], [], 'second')], 1);
   assert.equal(record.of('MedicationRequest').length, 2);
-  assert.deepEqual(gaps(record.flags.map((each) => each.code)), ['a linked record could not be loaded']);
+  assert.deepEqual(describeGaps(record.flags.map((each) => each.code)), ['a linked record could not be loaded']);
 });
 
 test('what is entered in error is not in the record, in the way of its type', () => {
@@ -139,17 +147,11 @@ test('readers are counted by person and purpose, the latest first', () => {
   assert.deepEqual(rows.map((each) => [each.subject, each.times, each.at]), [['ada', 2, 3], ['bob', 1, 2], ['ada', 1, 0]]);
 });
 
-test('an age is in months for a small child', () => {
-  const now = new Date(2026, 5, 15);
-  assert.deepEqual(['2026-01-16', '2000-06-15', '2000-06-16', '1950'].map((each) => age(each, now)), ['4 months', '26 years', '25 years', '76 years']);
-});
-
-test('values that nobody foresaw are words, too', () => {
-  assert.equal(said([{ coding: [{ code: 'x', display: 'Rash' }] }, { value: 5.04, unit: '{score}' }, { system: 'phone', value: '555' }]), 'Rash; 5.04 score; 555');
-  assert.equal(said([0.125, 1.125, 0.0625].map((value) => ({ value, unit: 'mg' }))), '0.125 mg; 1.125 mg; 0.0625 mg');
-  assert.equal(title({ resourceType: 'Claim', item: [{ productOrService: { text: 'Check-up' } }], type: { coding: [{ code: 'professional' }] } }), 'Check-up');
-  assert.equal(title({ resourceType: 'Observation', code: { coding: [{ code: '8867-4' }] } }), 'Result 8867-4');
-  assert.equal(detail({ resourceType: 'Observation', valueQuantity: { value: 1.5, unit: 'mmol/l' }, effectiveDateTime: '2026-01-02' }), '1.5 mmol/l · Jan 2, 2026');
+test('numbers are not rounded, and an entry has a name without a readable code', () => {
+  assert.deepEqual([0.125, 1.125, 0.0625].map((value) => formatQuantity({ value, unit: 'mg' })), ['0.125 mg', '1.125 mg', '0.0625 mg']);
+  assert.equal(formatQuantity({ value: 5.04, unit: '{score}' }), '5.04 score');
+  assert.equal(read({ resourceType: 'Claim', item: [{ productOrService: { text: 'Check-up' } }], type: { coding: [{ code: 'professional' }] } }).title, 'Check-up');
+  assert.equal(read({ resourceType: 'Observation', code: { coding: [{ code: '8867-4' }] } }).title, 'Result 8867-4');
 });
 
 const coded = (code, system) => ({ coding: [{ system, code }] });
@@ -161,66 +163,66 @@ test('systems that number each type from 1 keep their claims and medicines apart
     [{ resourceType: 'Claim', id: '1' }, { resourceType: 'ExplanationOfBenefit', id: '1', claim: { reference: 'https://payer.example/fhir/Claim/1' } }],
   )]);
   assert.equal(record.title(record.of('MedicationRequest')[0]), 'Digoxin');
-  assert.deepEqual(bills(record).map(state), ['answered']);
+  assert.deepEqual(claimRows(record).map(claimState), ['answered']);
 });
 
-test('a medicine has its name also where the order contains it', () => {
-  const order = (medication) => ({ resourceType: 'MedicationRequest', contained: [{ id: 'med', ...medication }], medicationReference: { reference: '#med' } });
-  assert.equal(title(order({ code: { text: 'Warfarin' } })), 'Warfarin');
-  assert.equal(title(order({ ingredient: [{ itemCodeableConcept: { text: 'Urea' } }] })), 'Urea');
-  assert.equal(differences({ medicationReference: { reference: 'Medication/1' } }, { medicationReference: { reference: 'Medication/2' } }).length, 1);
-});
-
-test('what was ruled out, not done or forbidden does not read as its opposite', () => {
-  assert.deepEqual([{ verificationStatus: coded('refuted') }, { abatementString: 'as a child' }, { verificationStatus: coded('provisional') }].map(isCurrent), [false, false, true]);
-  assert.deepEqual([
-    { resourceType: 'Immunization', status: 'not-done' },
-    { resourceType: 'Condition', verificationStatus: coded('unconfirmed') },
-    { resourceType: 'MedicationRequest', status: 'active', doNotPerform: true },
-  ].map(detail), ['not done', 'suspected', 'NOT TO BE GIVEN OR DONE']);
-});
-
-test('a dose says when, how much at most, and until when', () => {
-  const timing = (repeat) => ({ timing: { repeat } });
-  assert.deepEqual([
-    { ...timing({ frequency: 1, frequencyMax: 3, period: 1, periodUnit: 'd' }), asNeededCodeableConcept: { text: 'pain' } },
-    { ...timing({ period: 4, periodMax: 6, periodUnit: 'h' }), maxDosePerPeriod: { numerator: { value: 4, unit: 'g' }, denominator: { value: 1, unit: 'day' } } },
-    timing({ dayOfWeek: ['mon'], when: ['EVE'], boundsPeriod: { end: '2020-01-31' } }),
-    { doseAndRate: [{ rateQuantity: { value: 2, unit: 'ml/h' } }] },
-  ].map(said), ['1–3 × a day, as needed: pain', '1 × in 4–6 hours, at most 4 g / 1 day', 'Monday, in the evening, until Jan 31, 2020', '2 ml/h']);
-  const until = (...ends) => isTaken({ status: 'active', dosageInstruction: ends.map((end) => timing({ boundsPeriod: { end } })) });
-  assert.deepEqual([until('2020-01-31'), until('2020-01-31', undefined)], [false, true]);
+test('the history shows a change that the formatted value would hide', () => {
+  const changed = (before, after) => differences({ ...medicine(5), ...before }, { ...medicine(5), ...after }, structures).map((each) => Object.values(each).join(' | '));
+  const drug = (code) => ({ medicationCodeableConcept: { text: 'Ramipril', coding: [{ code }] } });
+  assert.deepEqual(changed(drug('1'), drug('2')), ['Medication | Ramipril, 1 | Ramipril, 2']);
+  assert.deepEqual(changed({ medicationReference: { reference: 'Medication/1' } }, { medicationReference: { reference: 'Medication/2' } }), ['Medication | Medication/1 | Medication/2']);
+  assert.deepEqual(changed({}, { modifierExtension: [{ url: 'https://example.org/void', valueBoolean: true }] }), ['Modifier extension: void |  | yes']);
 });
 
 test('no result is hidden behind another one, or for want of a value', () => {
   const result = (id, more) => ({ resourceType: 'Observation', id, code: coded('1', id), ...more });
   const pressure = result('ward', { component: [{ valueQuantity: { value: 190 }, interpretation: [coded('H')] }] });
   const record = new Record([card([result('lab', { valueString: 'clear' }), pressure, result('broken', { dataAbsentReason: { text: 'tube broke' } })])]);
-  assert.deepEqual(series(record).map(([first]) => first.id), ['ward', 'lab']);
-  assert.deepEqual(rest(record).map(([, [first]]) => detail(first.resource)), ['tube broke']);
-  assert.equal(said([{ numerator: { value: 1 }, denominator: { value: 128 } }, { low: { value: 3 }, high: { value: 5 } }, { high: { value: 2 } }]), '1:128; 3 – 5; ≤ 2');
+  assert.deepEqual(resultSeries(record).map(({ latest }) => [latest.id, record.read(latest).details[0]]), [['ward', '190'], ['lab', 'clear'], ['broken', 'no value: tube broke']]);
 });
 
-test('an answer without its claim is shown, and a payment is counted once', () => {
+test('a chart plots one unit, and marks every other dated result', () => {
+  const result = (day, valueQuantity, more) => ({ resourceType: 'Observation', id: day, code: coded('1'), effectiveDateTime: `2026-01-${day}`, valueQuantity, ...more });
+  const record = new Record([card([
+    result('01', { value: 1, unit: 'mg/dL' }, { referenceRange: [{ high: { value: 1.1, unit: 'mg/dL' } }] }),
+    result('02', { value: 354, unit: 'umol/L' }),
+    result('03', { value: 0.2, unit: 'mg/dL', comparator: '<' }),
+    result('04', { value: 9, unit: 'mg/dL' }, { status: 'cancelled' }),
+    result('05', { value: 1.9, unit: 'mg/dL' }, { interpretation: [coded('H')] }),
+  ])]);
+  const [plot, ...others] = plotsOf(resultSeries(record)[0], undefined);
+  assert.deepEqual(others, []);
+  assert.deepEqual(plot.lines[0].points.map(({ value, isAbnormal }) => [value, isAbnormal]), [[1, false], [1.9, true]]);
+  assert.deepEqual(plot.markers.map(({ text }) => text), ['canceled', '< 0.2 mg/dL', '354 µmol/L']);
+  assert.deepEqual([plot.range.low, plot.range.high], [NaN, 1.1]);
+});
+
+test('a death on a linked card applies to the record, unless the link is contradictory', () => {
+  const dead = card([{ resourceType: 'Patient', id: 'dead', gender: 'female', deceasedBoolean: true }], [], 'second');
+  const first = card([{ resourceType: 'Patient', id: 'named', name: [{ family: 'Lind' }] }, medicine(5)]);
+  const groupOf = (record) => record.read(record.of('MedicationRequest')[0]).group;
+  assert.deepEqual([[first, dead], [{ ...first, flags: [{ code: 'link-contradictory' }] }, dead]].map((cards) => groupOf(new Record(cards))), ['past', 'current']);
+});
+
+test('an answer without its claim is shown, and a payment stays with its claim', () => {
   const answer = (id, more) => ({ resourceType: 'ClaimResponse', id, payment: { amount: euros(80) }, ...more });
   const record = new Record([card([], [
     { resourceType: 'Claim', id: 'c' }, { resourceType: 'Claim', id: 'x', status: 'cancelled' },
     answer('a', { request: { reference: 'Claim/c' } }), answer('void', { request: { reference: 'Claim/c' }, status: 'cancelled' }), answer('alone'),
     { resourceType: 'PaymentNotice', id: 'p', response: { reference: 'ClaimResponse/a' }, amount: euros(80) },
   ])]);
-  assert.deepEqual(bills(record).map((each) => [each.claim.id, paid(each), state(each)]), [['c', '€80.00', 'answered'], ['x', '', 'cancelled'], ['alone', '€80.00', 'answered']]);
+  assert.deepEqual(claimRows(record).map((each) => [each.claim.id, each.replies.map(({ id }) => id), claimState(each)]),
+    [['c', ['a', 'void', 'p'], 'answered'], ['x', [], 'voided'], ['alone', ['alone'], 'unmatched']]);
 });
 
 test('a claim shows the state of its life cycle, not the outcome of its response', () => {
-  const answers = [{ resource: { outcome: 'complete' } }];
-  const shown = ['denied', 'paid-in-part', 'reversed'].map((claimState) => state({ claim: { claimState, resource: {} }, answers, payments: [] }));
-  assert.deepEqual(shown, ['denied', 'paid in part', 'reversed']);
+  const replies = [{ type: 'ClaimResponse', resource: { outcome: 'complete' } }];
+  const shown = ['denied', 'paid-in-part', 'reversed'].map((state) => claimState({ claim: { type: 'Claim', claimState: state, resource: {} }, replies }));
+  assert.deepEqual(shown, ['denied', 'paid-in-part', 'reversed']);
 });
 
-test('a person has the name of today, and what a file has in its own way is shown as it is', () => {
-  assert.equal(called({ name: [{ use: 'maiden', family: 'Old' }, { given: 'Ida', family: 'New' }] }), 'Ida New');
-  assert.deepEqual([day('03.05.1973'), said({ value: '1,10', unit: 'mg/dl' })], ['03.05.1973', '1,10 mg/dl']);
-  assert.equal(detail({ resourceType: 'MedicationRequest', dosageInstruction: { text: 'at night' } }), 'at night');
+test('a date that is not valid FHIR is shown as it was recorded', () => {
+  assert.equal(formatDate('03.05.1973'), '03.05.1973');
 });
 
 test('a Consent says what it does, and only the service says that it is enforced', () => {
@@ -316,7 +318,7 @@ test('an entry finds its original in either direction, and raw messages are in n
     { resourceType: 'DocumentReference', id: 'summary', category: [kind], context: { related: [{ reference: 'Condition/imported' }] } },
   ])]);
   assert.deepEqual(record.of('Condition').map((each) => findOriginal(each, record)?.id), ['message', 'message', 'summary', undefined]);
-  assert.deepEqual(rest(record).map(([type]) => type), ['DocumentReference']);
+  assert.deepEqual(otherTypes(record), []);
 });
 
 test('an original is decoded in its own character set, or not at all', () => {

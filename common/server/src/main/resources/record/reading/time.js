@@ -67,7 +67,7 @@ export function formatDate(text) {
 /**
  * Formats an instant in the reader's time zone.
  *
- * @type {(millis: number) => string}
+ * @type {(millis: number | string) => string}
  */
 export const formatInstant = (millis) => (Number.isNaN(new Date(millis).getTime()) ? String(millis) : FORMATS.local.format(new Date(millis)));
 

@@ -41,6 +41,7 @@ public record WebFile(String type, Buffer bytes, String connectSources) {
         return switch (path.substring(path.lastIndexOf('.') + 1)) {
             case "html" -> "text/html; charset=utf-8";
             case "css" -> "text/css; charset=utf-8";
+            case "txt" -> "text/plain; charset=utf-8";
             case "svg" -> "image/svg+xml";
             default -> "text/javascript; charset=utf-8";
         };

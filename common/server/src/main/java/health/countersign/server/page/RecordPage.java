@@ -6,6 +6,7 @@ import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.auth.SmartSettings;
 import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.WebFile;
 import health.countersign.platform.http.WebJarReader;
 import health.countersign.platform.http.WebPage;
 import io.vertx.core.json.JsonObject;
@@ -25,6 +26,9 @@ public final class RecordPage {
     static final WebPage FILES = WebPage.read("/record/")
             .with("js-sha256.js", WebJarReader.of(NPM, "js-sha256").readAsModule("src/sha256.js"))
             .with("js-sha3.js", WebJarReader.of(NPM, "js-sha3").readAsModule("src/sha3.js"))
+            .with("uplot.js", WebJarReader.of(NPM, "uplot").read("dist/uPlot.esm.js"))
+            .with("uplot.css", WebJarReader.of(NPM, "uplot").read("dist/uPlot.min.css"))
+            .with("reading/r4.txt", WebFile.read("/health/countersign/fhir/r4.txt"))
             .with("qr-creator.js", WebJarReader.of(NPM, "qr-creator").read("dist/qr-creator.es6.min.js"));
 
     private final WebPage files;

@@ -1,0 +1,99 @@
+// The part of the banner that nobody may overlook: allergies, flags, resuscitation status and doubts about identity.
+
+import { el } from '../element.js';
+import { name } from '../entry.js';
+import { mayRead } from '../permissions.js';
+import { ALERT_TYPES, isAlert } from '../reading/alert.js';
+import { distinct, join } from '../reading/json.js';
+import { summarize } from '../reading/reading.js';
+import { isEnteredInError } from '../reading/status.js';
+import { group } from '../record.js';
+import { mayLackEntries } from '../warnings.js';
+import { words } from '../words.js';
+import { labels } from './words.js';
+
+/** @typedef {import('../view.js').Entry & {awaiting?: string[]}} Entry */
+/** @typedef {import('../view.js').View} View */
+
+/** @type {(one: Entry, other: Entry) => boolean} */
+const isSameEntry = (one, other) => one.card === other.card && one.type === other.type && one.id === other.id;
+
+/**
+ * Returns the entries that apply, including those that are pending approval: a warning is better known too early. A pending
+ * change that would lift a warning does not lift it yet.
+ *
+ * @type {(view: View, types: string[], applies: (entry: Entry) => boolean) => Entry[]}
+ */
+function withPending({ record }, types, applies) {
+  /** @type {Entry[]} */
+  const pending = record.unconfirmed.filter((/** @type {Entry} */ each) => types.includes(each.type) && !isEnteredInError(each.resource) && applies(each));
+  /** @type {Entry[]} */
+  const committed = types.flatMap((type) => record.of(type)).filter(applies);
+  return [...committed.filter((each) => !pending.some((newer) => isSameEntry(each, newer))), ...pending];
+}
+
+/**
+ * Keeps the first entry for each key. Several organizations often record the same allergy.
+ *
+ * @type {(entries: Entry[], key: (entry: Entry) => string) => Entry[]}
+ */
+const firstOfEach = (entries, key) => [...group(entries, key).values()].map(([first]) => first);
+
+/** @type {(entry: Entry, view: View) => HTMLElement} */
+function warningItem(entry, view) {
+  const reading = view.record.read(entry);
+  const details = join(', ', [...reading.details, entry.awaiting && words.waitsFor(view.consortium.names(entry.awaiting))]);
+  return el('li', {}, entry.awaiting ? el('strong', {}, join(', ', [reading.title, ...reading.labels])) : name(entry, view), details && el('span', { class: 'reaction' }, `: ${details}`));
+}
+
+/**
+ * Returns the line that replaces or accompanies the list of allergies. "No known allergies" is trusted only if the record is
+ * complete.
+ *
+ * @type {(view: View, hasAllergies: boolean) => HTMLElement | false}
+ */
+function allergyStatus({ record }, hasAllergies) {
+  const readings = record.of('AllergyIntolerance').map((/** @type {Entry} */ each) => record.read(each));
+  const statements = distinct(readings.filter((/** @type {{group: string}} */ each) => each.group === 'absent')
+    .map((/** @type {import('../reading/reading.js').Reading} */ each) => join(': ', [each.title, summarize(each)]))).join('; ');
+  if (hasAllergies) return Boolean(statements) && el('p', { class: 'neutral' }, labels.otherStatements(statements));
+  if (mayLackEntries(record)) return el('p', { class: 'notice warning' }, join(' ', [words.allergiesUnknown, statements && labels.otherStatements(statements)]));
+  return el('p', { class: 'neutral' }, statements || (readings.length > 0 ? words.noAllergiesToday : words.noAllergies));
+}
+
+/** @param {View} view */
+function allergies(view) {
+  const { record } = view;
+  if (!mayRead(view.claims, 'AllergyIntolerance')) return null;
+  if (!record.reads('medical')) return el('p', { class: 'neutral' }, words.medicalClosed);
+  const all = withPending(view, ['AllergyIntolerance'], (each) => record.read(each).group === 'current')
+    .sort((one, other) => Number(record.read(other).severity === 'critical') - Number(record.read(one).severity === 'critical'));
+  const shown = firstOfEach(all, (each) => `${record.title(each)} ${summarize(record.read(each))}`);
+  return [
+    shown.length > 0 && el('div', { class: 'alarm allergies' }, el('h2', {}, words.allergies), el('ul', {}, shown.map((each) => warningItem(each, view)))),
+    allergyStatus(view, shown.length > 0),
+  ];
+}
+
+/** @param {View} view */
+function flags(view) {
+  const { record } = view;
+  const all = withPending(view, ALERT_TYPES, (each) => isAlert(each.resource, record.now));
+  // A status that is observed repeatedly is shown once, with its newest value.
+  const shown = firstOfEach(all, (each) => join(' ', [record.title(each), each.type === 'Observation' && !each.awaiting ? '' : summarize(record.read(each))]));
+  return shown.length > 0 && el('div', { class: 'notice warning flags' }, el('h2', {}, labels.alerts), el('ul', {}, shown.map((each) => warningItem(each, view))));
+}
+
+/**
+ * The full warnings follow below the banner. This reminder stays visible while the user scrolls.
+ *
+ * @param {View} view
+ */
+function identityReminder({ record }) {
+  const has = (/** @type {string} */ code) => record.cardsWithFlag(code).length > 0;
+  const text = (has('link-contradictory') && labels.identityInDoubt) || ((has('possibly-same-person') || has('link-unconfirmed')) && labels.possibleDuplicate);
+  return text && el('p', { class: 'notice screen' }, el('strong', {}, text));
+}
+
+/** @type {(view: View) => HTMLElement} */
+export const alertBar = (view) => el('div', { class: 'alert-bar' }, !view.record.isErased && [allergies(view), flags(view), identityReminder(view)]);

@@ -1,0 +1,115 @@
+// The patient banner: who this is, what nobody may overlook, and whether the record can be trusted.
+
+import { correctContact } from '../change.js';
+import { el } from '../element.js';
+import { emergencyNotices } from '../emergency-history.js';
+import { name } from '../entry.js';
+import { button, quiet } from '../parts.js';
+import { mayCorrect } from '../permissions.js';
+import { isLocked, privacyNotices } from '../privacy-notices.js';
+import { codesIn, formatAddress, formatConcepts, formatIdentifier, formatName, HL7 } from '../reading/datatypes.js';
+import { distinct, join, lookup, many, textOf } from '../reading/json.js';
+import { ageAt, formatContacts, formatDeath, formatTelecom, isFormer, patientName } from '../reading/patient.js';
+import { formatDate } from '../reading/time.js';
+import { verificationBadge } from '../verification.js';
+import { identityWarnings } from '../warnings.js';
+import { words } from '../words.js';
+import { alertBar } from './alerts.js';
+import { recordNotices } from './notices.js';
+import { labels } from './words.js';
+
+/** @typedef {import('../reading/json.js').Json} Json */
+/** @typedef {import('../view.js').Entry} Entry */
+/** @typedef {import('../view.js').View} View */
+
+/** The fixed part of the banner covers at most this share of the window. */
+const MAX_FIXED_SHARE = 1 / 3;
+
+const UUID = /^(urn:uuid:)?[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+
+/**
+ * Chooses the identifier for the banner, preferably a medical record number. A Social Security number stays folded away.
+ *
+ * @type {(patient: Json, now: number) => string}
+ */
+function primaryIdentifier(patient, now) {
+  const hasType = (/** @type {Json} */ identifier, /** @type {string} */ code) => codesIn(identifier.type, `${HL7}v2-0203`).includes(code);
+  const usable = many(patient.identifier).filter((each) => textOf(each.value) && !isFormer(each, now) && !hasType(each, 'SS') && each.system !== 'http://hl7.org/fhir/sid/us-ssn');
+  const chosen = usable.find((each) => hasType(each, 'MR')) ?? usable.find((each) => !UUID.test(each.value));
+  return chosen ? `${hasType(chosen, 'MR') ? labels.recordNumber : labels.identifier} ${chosen.value}` : '';
+}
+
+/** @type {(view: View, patient: Json) => HTMLElement} */
+function demographics({ record }, patient) {
+  if (!record.reads('identity')) return quiet(words.identityClosed);
+  const death = formatDeath(record.subject);
+  const age = !death && ageAt(patient.birthDate, record.now);
+  return el('p', { class: 'demographic-line' }, death && [el('strong', { class: 'deceased' }, death), ' '],
+    join(' · ', [age, lookup(words.gender, patient.gender), patient.birthDate && words.born(formatDate(patient.birthDate)), primaryIdentifier(patient, record.now)]));
+}
+
+/** @type {(view: View, entry: Entry) => HTMLElement} */
+function contactDetails(view, entry) {
+  const { record, consortium } = view;
+  const { resource: patient } = entry;
+  const { now } = record;
+  /** @type {(elements: Json[], format: (element: Json) => string) => string[]} */
+  const formatAll = (elements, format) => [false, true].flatMap((former) => elements.filter((each) => isFormer(each, now) === former).map(format)
+    .filter(Boolean).map((text) => (former ? labels.former(text) : text)));
+  /** @type {[string, string[]][]} */
+  const rows = [
+    [words.phone, formatTelecom(many(patient.telecom).filter((each) => each.system !== 'email'), now)],
+    [words.email, formatTelecom(many(patient.telecom).filter((each) => each.system === 'email'), now)],
+    [words.address, formatAll(many(patient.address), formatAddress)],
+    [labels.contactPerson, formatContacts(patient, now)],
+    [labels.languages, [formatConcepts(many(patient.communication).map((each) => each.language))]],
+    [labels.otherNames, many(patient.name).map(formatName).filter((each) => each !== patientName(patient))],
+    [words.numbers, formatAll(record.of('Patient').flatMap((/** @type {Entry} */ each) => many(each.resource.identifier)), formatIdentifier)],
+  ];
+  const isWritable = mayCorrect(view.claims) && consortium.writes(record.organization, 'identity') && record.entries.includes(entry) && record.isOwn(entry.card);
+  return el('details', { class: 'contact' }, el('summary', {}, words.contact),
+    el('dl', {}, rows.filter(([, texts]) => texts.some(Boolean)).map(([label, texts]) => el('div', {}, el('dt', {}, label), el('dd', {}, distinct(texts).join('; '))))),
+    el('p', { class: 'buttons' }, isWritable && button(words.correct, () => correctContact(entry, view)),
+      record.of('Patient').map((/** @type {Entry} */ each) => name(each, view, labels.allDetails(consortium.name(each.author))))));
+}
+
+/** @type {(view: View, patient: Json) => HTMLElement} */
+function reachability({ record, consortium }, patient) {
+  const [phone] = formatTelecom(many(patient.telecom).filter((each) => each.system === 'phone' && !isFormer(each, record.now)), record.now);
+  const [contact] = formatContacts(patient, record.now);
+  return quiet(join(' · ', [
+    phone && `${words.phone}: ${phone}`,
+    contact && `${labels.contactPerson}: ${contact}`,
+    words.shares(consortium.names(record.parties)),
+    record.readers.length > 0 && words.readByConsent(consortium.names(record.readers)),
+  ]));
+}
+
+/**
+ * Keeps the alerts in the fixed part of the banner if they fit. Otherwise they scroll with the page, and are never cut off.
+ *
+ * @type {(core: HTMLElement, alerts: HTMLElement, signal: AbortSignal) => void}
+ */
+function fixAlertsIfTheyFit(core, alerts, signal) {
+  const place = () => {
+    const isFixed = core.contains(alerts);
+    const fits = core.offsetHeight + (isFixed ? 0 : alerts.offsetHeight) <= innerHeight * MAX_FIXED_SHARE;
+    if (isFixed && !fits) core.after(alerts);
+    else if (!isFixed && fits) core.append(alerts);
+  };
+  requestAnimationFrame(place);
+  addEventListener('resize', place, { signal });
+}
+
+/** @type {(view: View) => HTMLElement} */
+export function banner(view) {
+  const { record } = view;
+  const entry = record.patient;
+  const patient = entry?.resource ?? {};
+  const heading = record.isErased ? words.erased : patientName(patient) || (isLocked(record) ? words.lockedRecord : words.nameless);
+  const alerts = alertBar(view);
+  const core = el('div', { class: 'banner-core' }, el('h1', { tabindex: '-1' }, heading), demographics(view, patient), verificationBadge(view), alerts);
+  fixAlertsIfTheyFit(core, alerts, view.signal);
+  return el('section', { class: 'person', 'aria-label': heading }, core,
+    emergencyNotices(view), privacyNotices(view), identityWarnings(view), recordNotices(record), reachability(view, patient), entry && contactDetails(view, entry));
+}

@@ -1,0 +1,79 @@
+// The billing tab: each claim with its state, its responses and its payments.
+
+import { el } from '../element.js';
+import { name, remarks } from '../entry.js';
+import { part, table } from '../parts.js';
+import { isLocked } from '../privacy-notices.js';
+import { formatCharge, isBill } from '../reading/claim.js';
+import { formatMoney } from '../reading/datatypes.js';
+import { join } from '../reading/json.js';
+import { typeName } from '../reading/title.js';
+import { formatDate } from '../reading/time.js';
+import { group } from '../record.js';
+import { words } from '../words.js';
+import { optionalPart } from './lists.js';
+import { labels } from './words.js';
+
+/** @typedef {import('../view.js').Entry & {claimState?: string, claimPaid?: object, replacedBy?: string}} Entry */
+/** @typedef {import('../view.js').View} View */
+
+/**
+ * A claim with its responses and payments. A response or a payment whose claim is not on the card stands for that claim.
+ *
+ * @typedef {{claim: Entry, replies: Entry[]}} ClaimRow
+ */
+
+const RESPONSE_TYPES = ['ExplanationOfBenefit', 'ClaimResponse'];
+
+/** @type {(record: import('../record.js').Record) => ClaimRow[]} */
+export function claimRows(record) {
+  /** @type {Set<Entry>} */
+  const claims = new Set(record.of('Claim'));
+  const responses = new Set(record.of(...RESPONSE_TYPES));
+  /** @type {(entry: Entry) => Entry} */
+  const claimOf = (entry) => {
+    const claim = record.target(entry, entry.resource.claim ?? entry.resource.request);
+    const response = entry.type === 'PaymentNotice' && record.target(entry, entry.resource.response);
+    if (claims.has(claim)) return claim;
+    return responses.has(response) ? claimOf(response) : entry;
+  };
+  const replies = group(record.of(...RESPONSE_TYPES, 'PaymentNotice'), claimOf);
+  return [...new Set([...claims, ...replies.keys()])].map((claim) => ({ claim, replies: replies.get(claim) ?? [] }));
+}
+
+/**
+ * Returns the state of a claim. The service omits the state if entries that could change it are hidden or were erased.
+ *
+ * @type {(row: ClaimRow) => string}
+ */
+export function claimState({ claim, replies }) {
+  if (claim.type !== 'Claim') return 'unmatched';
+  if (claim.replacedBy) return 'replaced';
+  if (claim.claimState) return claim.claimState;
+  if (claim.resource.status === 'cancelled') return 'voided';
+  return replies.some((each) => RESPONSE_TYPES.includes(each.type) && each.resource.status !== 'cancelled') ? 'answered' : 'unknown';
+}
+
+/** @type {(row: ClaimRow, view: View) => unknown[]} */
+const replyList = ({ claim, replies }, view) => [
+  replies.map((each) => el('div', { class: 'reply' }, name(each, view, typeName(each.resource)), ` ${join(' · ', view.record.read(each).details)}`)),
+  remarks([...new Set([claim, ...replies])], view.consortium).map((text) => el('small', { class: 'remark' }, text)),
+];
+
+/** @type {(row: ClaimRow) => HTMLElement} */
+const stateLabel = (row) => el('span', { class: 'claim-state', 'data-state': claimState(row) }, labels.claimStates[claimState(row)] ?? claimState(row));
+
+/** @param {View} view */
+export function billingTab(view) {
+  const rows = claimRows(view.record);
+  const requests = rows.filter(({ claim }) => !isBill(claim.resource));
+  const describe = (/** @type {ClaimRow} */ { claim }) => [name(claim, view), formatDate(claim.resource.created), formatCharge(claim.resource)];
+  return [
+    part(words.claims, table([labels.service, labels.date, labels.billed, labels.paid, labels.status, labels.responses], rows.filter(({ claim }) => isBill(claim.resource)),
+      (/** @type {ClaimRow} */ row) => [...describe(row), formatMoney(row.claim.claimPaid) || '–', stateLabel(row), replyList(row, view)],
+      isLocked(view.record) ? words.noneShown : labels.noClaims)),
+    requests.length > 0 && part(labels.preauthorizations, table([labels.service, labels.date, labels.requested, labels.responses], requests,
+      (/** @type {ClaimRow} */ row) => [...describe(row), replyList(row, view)], '')),
+    optionalPart(view, labels.coverage, view.record.of('Coverage')),
+  ];
+}

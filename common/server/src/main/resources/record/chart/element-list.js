@@ -1,0 +1,56 @@
+// Lists every element of a resource, for the details of an entry.
+
+import { el } from '../element.js';
+import { button } from '../parts.js';
+import { describeElements, loadStructures } from '../reading/elements.js';
+import { labels } from './words.js';
+
+/** @typedef {import('../reading/elements.js').ElementNode} ElementNode */
+
+/**
+ * Returns the entry that a reference points to, if it is in the record.
+ *
+ * @typedef {(reference: unknown) => {title: string, open: () => void} | undefined} FindTarget
+ */
+
+/** Elements that programs need and people rarely do. They appear with the codes. */
+const TECHNICAL = ['resourceType', 'id', 'meta', 'url', 'system'];
+
+const BLOCK_ELEMENTS = 'p, div, br, tr, li, h1, h2, h3, h4, h5, h6, caption';
+
+/**
+ * Returns the text of a narrative. The parsed document is inert, and only its text reaches the page.
+ *
+ * @type {(xhtml: string) => string}
+ */
+function narrativeText(xhtml) {
+  const { body } = new DOMParser().parseFromString(xhtml.replace(/\s+/g, ' '), 'text/html');
+  body.querySelectorAll('script, style').forEach((each) => each.remove());
+  body.querySelectorAll(BLOCK_ELEMENTS).forEach((each) => each.after('\n'));
+  body.querySelectorAll('td + td, th + th, th + td').forEach((each) => each.before(' | '));
+  return (body.textContent ?? '').replace(/ *\n\s*/g, '\n').trim();
+}
+
+/** @type {(node: ElementNode) => boolean} */
+const hasExtensions = (node) => node.children.some((child) => child.type === 'Extension' || hasExtensions(child));
+
+/** @type {(node: ElementNode, findTarget: FindTarget) => unknown} */
+function valueOf(node, findTarget) {
+  const target = node.type === 'Reference' ? findTarget(node.value) : undefined;
+  if (target) return button(node.value.display ?? target.title, target.open, { class: 'name' });
+  return node.type === 'Xhtml' ? narrativeText(node.text) : node.text;
+}
+
+/** @type {(nodes: ElementNode[], findTarget: FindTarget) => HTMLElement} */
+const elementList = (nodes, findTarget) => el('dl', {}, nodes.map((node) => {
+  const children = node.children.length > 0 && elementList(node.children, findTarget);
+  // The formatted value already has the meaning of its parts, unless an extension adds to it.
+  if (children && node.text && !hasExtensions(node)) children.classList.add('technical');
+  return el('div', { class: TECHNICAL.includes(node.key) ? 'technical' : '' }, el('dt', {}, node.label), el('dd', {}, el('span', {}, valueOf(node, findTarget)), children));
+}));
+
+/** @type {(resource: import('../reading/json.js').Json, findTarget: FindTarget) => Promise<HTMLElement>} */
+export async function allElements(resource, findTarget) {
+  const nodes = describeElements(resource, resource.resourceType, await loadStructures());
+  return el('div', { class: 'elements' }, elementList(nodes, findTarget), el('label', { class: 'choice' }, el('input', { type: 'checkbox' }), ' ', labels.allElements));
+}

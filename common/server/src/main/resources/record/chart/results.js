@@ -1,0 +1,88 @@
+// The tables of latest results. A critical result is marked in words, never by color alone.
+
+import { addButton } from '../editing/actions.js';
+import { el } from '../element.js';
+import { name, notes } from '../entry.js';
+import { table } from '../parts.js';
+import { join } from '../reading/json.js';
+import { categoryOf, formatReferenceRanges, formatResult, formatResultTime, groupResults, interpretResult } from '../reading/observation.js';
+import { clinicalDate, formatDate } from '../reading/time.js';
+import { emptyText, partWithAction } from './lists.js';
+import { labels } from './words.js';
+
+/** @typedef {import('../view.js').Entry} Entry */
+/** @typedef {import('../view.js').View} View */
+/** @typedef {import('../reading/observation.js').Series<Entry>} Series */
+/** @typedef {keyof typeof labels.categories} Category */
+
+const MAX_EARLIER_VALUES = 4;
+
+/** The answers to a questionnaire can be very long. The entry's details have all of the text. */
+const MAX_VALUE_LENGTH = 200;
+
+/** @type {WeakMap<object, Series[]>} */
+const seriesByRecord = new WeakMap();
+
+/** @type {(record: import('../record.js').Record) => Series[]} */
+export function resultSeries(record) {
+  const series = seriesByRecord.get(record) ?? groupResults(record.of('Observation'), record.subject);
+  seriesByRecord.set(record, series);
+  return series;
+}
+
+/**
+ * Returns a value with its interpretation. A long value is folded, and says so.
+ *
+ * @type {(entry: Entry, view: View) => unknown}
+ */
+export function resultValue({ resource }, { record }) {
+  const value = formatResult(resource);
+  const { text, severity } = interpretResult(resource, record.subject);
+  const shown = value.length > MAX_VALUE_LENGTH ? el('details', {}, el('summary', {}, `${value.slice(0, MAX_VALUE_LENGTH / 2)} …`), value) : el('span', { class: 'value' }, value);
+  return el('div', { class: join(' ', ['result', severity]) }, shown, text && [' ', el('span', { class: 'flag' }, text)]);
+}
+
+/** @type {(entry: Entry, view: View) => HTMLElement} */
+function earlierValue(entry, { record }) {
+  const { text, severity } = interpretResult(entry.resource, record.subject);
+  const remarks = join(', ', [severity && text, ...record.read(entry).labels, formatDate(clinicalDate(entry.resource)) || labels.undated]);
+  return el('li', { class: severity ?? '' }, el('span', { class: 'value' }, formatResult(entry.resource)), ` (${remarks})`);
+}
+
+/** @type {(series: Series, view: View, historyButton?: (series: Series) => HTMLElement) => unknown[]} */
+function row(series, view, historyButton) {
+  const { entries, latest } = series;
+  const newer = entries[0] !== latest && view.record.read(entries[0]);
+  const earlier = entries.filter((each) => each !== latest && each !== entries[0]);
+  const shown = earlier.slice(0, MAX_EARLIER_VALUES).filter((each) => formatResult(each.resource).length <= MAX_VALUE_LENGTH / 2);
+  return [
+    [name(latest, view), entries.length > 1 && historyButton?.(series)],
+    [resultValue(latest, view), notes(latest, view),
+      newer && el('small', { class: 'remark' }, labels.otherResult(formatResultTime(entries[0].resource), join(', ', [...newer.labels, formatResult(entries[0].resource)])))],
+    formatResultTime(latest.resource) || labels.undated,
+    formatReferenceRanges(latest.resource),
+    [shown.length > 0 && el('ul', { class: 'earlier' }, shown.map((each) => earlierValue(each, view))),
+      earlier.length > shown.length && el('small', {}, labels.moreValues(earlier.length - shown.length))],
+  ];
+}
+
+/**
+ * Returns one section for each category of results.
+ *
+ * @param {View} view
+ * @param {{pageSize: number, action?: () => HTMLElement, historyButton?: (series: Series) => HTMLElement}} options
+ *     Abnormal results are shown regardless of the page size.
+ */
+export function resultParts(view, { pageSize, action, historyButton }) {
+  const headings = [labels.test, labels.latest, labels.date, labels.referenceRange, labels.earlierValues];
+  return /** @type {Category[]} */ (Object.keys(labels.categories)).map((category) => {
+    const all = resultSeries(view.record).filter((each) => categoryOf(each.latest.resource) === category);
+    const isVital = category === 'vital-signs';
+    const abnormal = all.filter((each) => each.severity).length;
+    if (category === 'other' && all.length === 0) return false;
+    const section = partWithAction(labels.categories[category], isVital ? addButton(view, 'vital') : action?.() ?? null,
+      table(headings, all, (/** @type {Series} */ each) => row(each, view, historyButton), emptyText(view, isVital ? labels.noVitalSigns : labels.noResults), Math.max(pageSize, abnormal)));
+    section.classList.add('results');
+    return section;
+  });
+}
