@@ -1,0 +1,48 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.FhirJson.flatten;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.FhirJson.texts;
+import static health.countersign.fhir.reading.FhirJson.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Selects the codes of a CodeableConcept by their code system. */
+final class Codings {
+    static final String HL7 = "http://terminology.hl7.org/CodeSystem/";
+    static final String LOINC = "http://loinc.org";
+    static final String SNOMED = "http://snomed.info/sct";
+
+    private static final Map<String, String> ALIASES = Map.of(
+            "urn:oid:2.16.840.1.113883.6.1", LOINC,
+            "urn:oid:2.16.840.1.113883.6.96", SNOMED,
+            "urn:oid:2.16.840.1.113883.5.83", HL7 + "v3-ObservationInterpretation");
+    private static final Pattern OLD_NAME = Pattern.compile("http://hl7\\.org/fhir/(v[23]/\\w+|[a-z-]+)");
+
+    private Codings() {}
+
+    /** Returns the R4 name of a coding's system. Older FHIR versions and C-CDA use other names for the same systems. */
+    static String systemOf(JsonNode coding) {
+        String system = text(coding, "system");
+        Matcher old = OLD_NAME.matcher(system);
+        return old.matches() ? HL7 + old.group(1).replace('/', '-') : ALIASES.getOrDefault(system, system);
+    }
+
+    /**
+     * Returns the codes that concepts have in some code systems.
+     *
+     * @param concepts one concept or a list
+     * @param systems the empty string stands for codings without a system
+     */
+    static List<String> codesIn(JsonNode concepts, String... systems) {
+        List<String> wanted = List.of(systems);
+        return texts(
+                flatten(many(concepts), "coding"),
+                coding -> when(wanted.contains(systemOf(coding)), text(coding, "code")));
+    }
+}

@@ -1,0 +1,85 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.DataTypeFormatter.formatChoice;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatDuration;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatQuantity;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
+import static health.countersign.fhir.reading.DataTypeFormatter.timeUnitOf;
+import static health.countersign.fhir.reading.FhirDate.formatDate;
+import static health.countersign.fhir.reading.FhirJson.firstOf;
+import static health.countersign.fhir.reading.FhirJson.flatten;
+import static health.countersign.fhir.reading.FhirJson.has;
+import static health.countersign.fhir.reading.FhirJson.join;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.prefixed;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.FhirJson.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.reading.FhirJson.Choice;
+import java.util.Set;
+
+/** Reads a Condition: whether it is a current problem, and when it began and ended. */
+final class ConditionReader {
+    private static final Set<String> ACTIVE_STATUSES = Set.of("active", "recurrence", "relapse");
+
+    private ConditionReader() {}
+
+    static Findings read(JsonNode condition, ReadingContext context) {
+        boolean isAbsence =
+                !StatusReader.absenceStatement(condition.path("code")).isEmpty()
+                        && StatusReader.modifiers(condition).isEmpty();
+        Group unlessPast = isAbsence ? Group.ABSENT : Group.CURRENT;
+        Group group = StatusReader.isInactive(condition) || hasAbated(condition, context) ? Group.PAST : unlessPast;
+        String onsetDate = formatDate(text(condition, "onsetDateTime"));
+        return Findings.of(
+                group,
+                "",
+                formatConcept(condition.path("severity")),
+                formatConcepts(condition.path("bodySite")),
+                formatConcepts(flatten(many(condition, "stage"), "summary")),
+                firstOf(
+                        when(group == Group.PAST, prefixed("onset: ", onsetDate)),
+                        formatBoundary(condition, "onset", context),
+                        when(group == Group.CURRENT, "onset unknown")),
+                formatBoundary(condition, "abatement", context),
+                when(onsetDate.isEmpty(), prefixed("recorded ", formatDate(text(condition, "recordedDate")))));
+    }
+
+    /** An explicit active status overrides an abatement, because hiding a problem does more harm than showing it. */
+    private static boolean hasAbated(JsonNode condition, ReadingContext context) {
+        JsonNode abatement = Choice.of(condition, "abatement").value();
+        boolean isRecorded = abatement.isContainerNode() || !Set.of("", "false").contains(text(abatement));
+        return isRecorded
+                && !ACTIVE_STATUSES.contains(StatusReader.clinicalStatus(condition))
+                && !context.isFuture(firstOf(text(abatement), text(abatement, "end"), text(abatement, "start")));
+    }
+
+    /** Formats {@code onset[x]} or {@code abatement[x]}. */
+    private static String formatBoundary(JsonNode condition, String name, ReadingContext context) {
+        Choice boundary = Choice.of(condition, name);
+        JsonNode value = boundary.value();
+        String preposition = name.equals("onset") ? "since " : "until ";
+        String caption = name.equals("onset") ? "onset: " : "end: ";
+        return switch (boundary.type()) {
+            case "" -> "";
+            case "DateTime" -> prefixed(preposition, formatDate(text(value)));
+            case "Age" ->
+                prefixed(
+                        preposition + "age ",
+                        timeUnitOf(value).equals("a") ? formatQuantity(value, "") : formatDuration(value));
+            case "Range" -> prefixed(preposition + "age ", formatRange(value, DataTypeFormatter::formatDuration));
+            case "Period" ->
+                has(value, "end")
+                        ? caption
+                                + join(
+                                        " – ",
+                                        firstOf(formatDate(text(value, "start")), "…"),
+                                        formatDate(text(value, "end")))
+                        : prefixed(preposition, formatDate(text(value, "start")));
+            default -> prefixed(caption, formatChoice(condition, name, context));
+        };
+    }
+}

@@ -1,0 +1,115 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatDuration;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatNumber;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatQuantity;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatRatio;
+import static health.countersign.fhir.reading.FhirJson.distinct;
+import static health.countersign.fhir.reading.FhirJson.enclosed;
+import static health.countersign.fhir.reading.FhirJson.firstOf;
+import static health.countersign.fhir.reading.FhirJson.firstPresent;
+import static health.countersign.fhir.reading.FhirJson.has;
+import static health.countersign.fhir.reading.FhirJson.isTrue;
+import static health.countersign.fhir.reading.FhirJson.join;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.prefixed;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.FhirJson.texts;
+import static health.countersign.fhir.reading.FhirJson.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Formats every part of a Dosage, or of the dosage of a MedicationAdministration. */
+final class DosageFormatter {
+    private DosageFormatter() {}
+
+    static List<JsonNode> dosagesOf(JsonNode resource) {
+        return many(firstPresent(resource, "dosageInstruction", "dosage"));
+    }
+
+    /**
+     * Groups dosages into consecutive steps. Dosages with the same sequence number apply at the same time. Returns
+     * empty unless every dosage has a sequence number.
+     */
+    static Optional<List<List<JsonNode>>> steps(List<JsonNode> dosages) {
+        if (!dosages.stream().allMatch(each -> each.path("sequence").isNumber())) {
+            return Optional.empty();
+        }
+        Map<Double, List<JsonNode>> bySequence = dosages.stream()
+                .collect(Collectors.groupingBy(
+                        each -> each.path("sequence").doubleValue(), TreeMap::new, Collectors.toList()));
+        return Optional.of(List.copyOf(bySequence.values()));
+    }
+
+    static String format(List<JsonNode> dosages, ReadingContext context) {
+        return join(
+                ", then ",
+                texts(
+                        steps(dosages).orElse(List.of(dosages)),
+                        step -> join("; ", texts(step, dosage -> formatDosage(dosage, context)))));
+    }
+
+    /** The prescriber's own text comes first. */
+    private static String formatDosage(JsonNode dosage, ReadingContext context) {
+        List<JsonNode> amounts = has(dosage, "doseAndRate") ? many(dosage, "doseAndRate") : List.of(dosage);
+        String structured = join(
+                ", ",
+                join(
+                        " ",
+                        join(" / ", texts(amounts, amount -> formatAmount(amount, amounts.size() > 1))),
+                        TimingFormatter.format(dosage.path("timing"), context)),
+                firstOf(
+                        prefixed("as needed for ", formatConcept(dosage.path("asNeededCodeableConcept"))),
+                        when(isTrue(dosage, "asNeededBoolean"), "as needed")),
+                formatConcept(dosage.path("route")),
+                formatConcept(dosage.path("site")),
+                formatConcept(dosage.path("method")),
+                formatLimits(dosage));
+        return join(
+                " — ",
+                distinct(
+                        text(dosage),
+                        text(dosage, "text"),
+                        structured,
+                        formatConcepts(dosage.path("additionalInstruction")),
+                        text(dosage, "patientInstruction")));
+    }
+
+    private static String formatAmount(JsonNode amount, boolean showType) {
+        String dose = firstOf(
+                formatDose(firstPresent(amount, "doseQuantity", "dose")), formatRange(amount.path("doseRange")));
+        String rate = firstOf(
+                formatQuantity(amount.path("rateQuantity")),
+                formatRange(amount.path("rateRange")),
+                formatRatio(amount.path("rateRatio")));
+        return join(
+                " ", join(" at ", dose, rate), when(showType, enclosed("(", formatConcept(amount.path("type")), ")")));
+    }
+
+    private static String formatDose(JsonNode quantity) {
+        String dose = formatQuantity(quantity);
+        return dose.equals(formatNumber(quantity.path("value")))
+                ? enclosed("", dose, quantity.path("value").asDouble() == 1 ? " dose" : " doses")
+                : dose;
+    }
+
+    private static String formatLimits(JsonNode dosage) {
+        JsonNode perPeriod = dosage.path("maxDosePerPeriod");
+        return join(
+                ", ",
+                enclosed(
+                        "maximum ",
+                        formatQuantity(perPeriod.path("numerator")),
+                        " in " + firstOf(formatDuration(perPeriod.path("denominator")), "?")),
+                enclosed("maximum ", formatQuantity(dosage.path("maxDosePerAdministration")), " per dose"),
+                prefixed("lifetime maximum ", formatQuantity(dosage.path("maxDosePerLifetime"))));
+    }
+}

@@ -1,0 +1,143 @@
+package health.countersign.fhir.reading;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Tolerant access to FHIR JSON, and helpers that compose text from optional parts. Records from other systems may have
+ * a single value where FHIR has a list. An empty string stands for text that is absent.
+ */
+final class FhirJson {
+    /**
+     * The value of a choice element, such as {@code value[x]}.
+     *
+     * @param type the name of the data type with a capital letter, or an empty string if the element is absent
+     */
+    record Choice(String type, JsonNode value) {
+        static Choice of(JsonNode holder, String name) {
+            return holder.propertyStream()
+                    .filter(field -> isVariant(field.getKey(), name))
+                    .findFirst()
+                    .map(field -> new Choice(field.getKey().substring(name.length()), field.getValue()))
+                    .orElse(new Choice("", MissingNode.getInstance()));
+        }
+
+        private static boolean isVariant(String key, String name) {
+            return key.startsWith(name)
+                    && key.length() > name.length()
+                    && Character.isUpperCase(key.charAt(name.length()));
+        }
+
+        boolean exists() {
+            return !type.isEmpty();
+        }
+    }
+
+    private FhirJson() {}
+
+    static JsonNode at(JsonNode node, String... path) {
+        JsonNode found = node;
+        for (String name : path) {
+            found = found.path(name);
+        }
+        return found;
+    }
+
+    static boolean has(JsonNode node, String... path) {
+        JsonNode found = at(node, path);
+        return !found.isMissingNode() && !found.isNull();
+    }
+
+    static boolean isTrue(JsonNode node, String name) {
+        return node.path(name).booleanValue();
+    }
+
+    /** Returns a primitive value as a string, and an empty string for anything else. */
+    static String text(JsonNode node, String... path) {
+        JsonNode found = at(node, path);
+        if (found.isNumber() && Double.isFinite(found.doubleValue())) {
+            return BigDecimal.valueOf(found.doubleValue()).stripTrailingZeros().toPlainString();
+        }
+        return found.asText("");
+    }
+
+    /** Returns the items of a list, or a single value as a list. */
+    static List<JsonNode> many(JsonNode node, String... path) {
+        JsonNode found = at(node, path);
+        return (found.isArray() ? found.valueStream() : Stream.of(found))
+                .filter(FhirJson::has)
+                .toList();
+    }
+
+    /** Returns the values that several elements have for a child element. */
+    static List<JsonNode> flatten(List<JsonNode> elements, String name) {
+        return elements.stream().flatMap(each -> many(each, name).stream()).toList();
+    }
+
+    /** Returns the first element that is present, or a missing node. Each pointer is relative to the holder. */
+    static JsonNode firstPresent(JsonNode holder, String... pointers) {
+        return Stream.of(pointers)
+                .map(pointer -> holder.at("/" + pointer))
+                .filter(FhirJson::has)
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    static JsonNode first(Stream<JsonNode> elements) {
+        return elements.findFirst().orElse(MissingNode.getInstance());
+    }
+
+    static JsonNode extension(JsonNode holder, String url) {
+        return first(many(holder, "extension").stream()
+                .filter(each -> text(each, "url").equals(url)));
+    }
+
+    /** Formats each item, and drops the empty results. */
+    static <T> List<String> texts(List<T> items, Function<T, String> format) {
+        return items.stream().map(format).filter(each -> !each.isEmpty()).toList();
+    }
+
+    static String join(String separator, String... parts) {
+        return join(separator, List.of(parts));
+    }
+
+    static String join(String separator, List<String> parts) {
+        return String.join(separator, texts(parts, Function.identity()));
+    }
+
+    static List<String> distinct(String... parts) {
+        return distinct(List.of(parts));
+    }
+
+    static List<String> distinct(List<String> parts) {
+        return parts.stream().filter(each -> !each.isEmpty()).distinct().toList();
+    }
+
+    static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    static String firstOf(String... alternatives) {
+        return firstOf(List.of(alternatives));
+    }
+
+    static String firstOf(List<String> alternatives) {
+        return alternatives.stream().filter(each -> !each.isEmpty()).findFirst().orElse("");
+    }
+
+    static String prefixed(String prefix, String text) {
+        return enclosed(prefix, text, "");
+    }
+
+    static String enclosed(String prefix, String text, String suffix) {
+        return text.isEmpty() ? "" : prefix + text + suffix;
+    }
+
+    static String when(boolean condition, String text) {
+        return condition ? text : "";
+    }
+}

@@ -1,0 +1,140 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
+import static health.countersign.fhir.reading.FhirDate.formatDate;
+import static health.countersign.fhir.reading.FhirJson.at;
+import static health.countersign.fhir.reading.FhirJson.firstOf;
+import static health.countersign.fhir.reading.FhirJson.firstPresent;
+import static health.countersign.fhir.reading.FhirJson.isTrue;
+import static health.countersign.fhir.reading.FhirJson.join;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.prefixed;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.FhirJson.texts;
+import static health.countersign.fhir.reading.FhirJson.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads a MedicationRequest or a MedicationStatement, and decides whether the patient takes the medication today. */
+final class MedicationReader {
+    private static final Set<String> ENDED_STATUSES = Set.of("completed", "stopped", "cancelled", "entered-in-error");
+    /** An order does not say when the patient started, so a course that should have ended stays visible this long. */
+    private static final int LATE_START_DAYS = 90;
+
+    private static final double DAY_MILLIS = 86_400_000;
+
+    private record Classification(Group group, String label) {}
+
+    private MedicationReader() {}
+
+    static Findings read(JsonNode resource, ReadingContext context) {
+        Classification classification = classify(resource, context);
+        boolean isOrdered = !StatusReader.isTentative(resource) && !isTrue(resource, "doNotPerform");
+        List<String> reasons =
+                texts(many(resource, "reasonReference"), each -> TitleReader.referenceTitle(each, resource, context));
+        return Findings.of(
+                classification.group(),
+                classification.label(),
+                DosageFormatter.format(DosageFormatter.dosagesOf(resource), context),
+                prefixed("reason: ", join(", ", formatConcepts(resource.path("reasonCode")), join(", ", reasons))),
+                formatConcepts(resource.path("statusReason")),
+                firstOf(
+                        formatPeriod(resource.path("effectivePeriod")),
+                        formatDate(text(resource, "effectiveDateTime"))),
+                prefixed(isOrdered ? "prescribed " : "recorded ", formatDate(text(resource, "authoredOn"))),
+                prefixed("recorded ", formatDate(text(resource, "dateAsserted"))),
+                TitleReader.referenceTitle(resource.path("requester"), resource, context));
+    }
+
+    private static Classification classify(JsonNode resource, ReadingContext context) {
+        String status = text(resource, "status");
+        if (ENDED_STATUSES.contains(status)) {
+            return new Classification(Group.PAST, when(status.equals("completed"), "ended"));
+        }
+        if (new PatientFacts(context.patient(), context).isDeceased()) {
+            return new Classification(Group.PAST, "not ended before death");
+        }
+        return classifyByDates(resource, context).orElseGet(() -> classifyByStatus(resource, status));
+    }
+
+    private static Classification classifyByStatus(JsonNode resource, String status) {
+        if (!status.equals("active")
+                || isTrue(resource, "doNotPerform")
+                || StatusReader.isTentative(resource)
+                || !StatusReader.modifiers(resource).isEmpty()) {
+            return new Classification(Group.UNCERTAIN, when(status.isEmpty(), "status unknown"));
+        }
+        return new Classification(
+                StatusReader.absenceStatement(resource.path("medicationCodeableConcept"))
+                                .isEmpty()
+                        ? Group.CURRENT
+                        : Group.ABSENT,
+                "");
+    }
+
+    /** Returns a classification if the dates or the duration of a medication say that it is not taken today. */
+    private static Optional<Classification> classifyByDates(JsonNode resource, ReadingContext context) {
+        List<JsonNode> bounds = DosageFormatter.dosagesOf(resource).stream()
+                .map(dosage -> at(dosage, "timing", "repeat", "boundsPeriod"))
+                .toList();
+        if (context.hasEnded(resource.path("effectivePeriod"))
+                || (!bounds.isEmpty() && bounds.stream().allMatch(context::hasEnded))) {
+            return Optional.of(new Classification(Group.PAST, "ended"));
+        }
+        JsonNode validity = at(resource, "dispenseRequest", "validityPeriod");
+        String effective = text(firstPresent(resource, "effectivePeriod/start", "effectiveDateTime"));
+        List<String> stepStarts =
+                bounds.stream().map(each -> text(each, "start")).toList();
+        String futureStart = firstOf(texts(
+                List.of(List.of(effective), stepStarts, List.of(text(validity, "start"))),
+                starts -> earliestIfAllFuture(starts, context)));
+        if (!futureStart.isEmpty()) {
+            return Optional.of(new Classification(Group.UNCERTAIN, "starts " + formatDate(futureStart)));
+        }
+        String start = firstOf(
+                effective,
+                stepStarts.stream().findFirst().orElse(""),
+                text(validity, "start"),
+                text(resource, "authoredOn"));
+        double overdue = daysSinceCourseEnded(resource, start, context);
+        if (overdue >= 0) {
+            return Optional.of(
+                    overdue >= LATE_START_DAYS
+                            ? new Classification(Group.PAST, "course ended")
+                            : new Classification(Group.UNCERTAIN, "course probably ended"));
+        }
+        return context.hasEnded(validity)
+                ? Optional.of(new Classification(
+                        Group.UNCERTAIN, "prescription expired " + formatDate(text(validity, "end"))))
+                : Optional.empty();
+    }
+
+    private static String earliestIfAllFuture(List<String> dates, ReadingContext context) {
+        if (!dates.stream().allMatch(context::isFuture)) {
+            return "";
+        }
+        return dates.stream()
+                .min(Comparator.comparing(
+                        date -> FhirDate.parse(date).orElseThrow().start(context.zone())))
+                .orElse("");
+    }
+
+    /** Returns a negative number for a running course, and NaN if its start or its length is unknown. */
+    private static double daysSinceCourseEnded(JsonNode resource, String start, ReadingContext context) {
+        // A refill can repeat a course.
+        double courses =
+                1 + at(resource, "dispenseRequest", "numberOfRepeatsAllowed").asDouble(0);
+        double elapsed = FhirDate.parse(start)
+                .map(date -> Duration.between(date.end(context.zone()), context.now())
+                                .toMillis()
+                        / DAY_MILLIS)
+                .orElse(Double.NaN);
+        return elapsed - courses * CourseLength.inDays(DosageFormatter.dosagesOf(resource));
+    }
+}

@@ -1,0 +1,28 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.FhirJson.concat;
+import static health.countersign.fhir.reading.FhirJson.distinct;
+import static health.countersign.fhir.reading.FhirJson.join;
+
+import java.util.List;
+
+/**
+ * The text that a clinician reads for one resource. The text comes from the record and is not escaped.
+ *
+ * @param labels qualifiers that change the meaning of the entry, and must be shown wherever its title is
+ * @param notes the authors' comments
+ */
+public record Reading(
+        String title, Group group, Severity severity, List<String> labels, List<String> details, List<String> notes) {
+    /** Drops empty and repeated labels, details and notes. */
+    public Reading {
+        labels = distinct(labels);
+        details = distinct(details);
+        notes = distinct(notes);
+    }
+
+    /** Returns the labels and the details as one line. */
+    public String summary() {
+        return join(" · ", concat(labels, details));
+    }
+}

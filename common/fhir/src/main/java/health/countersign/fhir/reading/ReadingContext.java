@@ -1,0 +1,57 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.FhirJson.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The facts outside a resource that its reading depends on.
+ *
+ * @param zone the reader's time zone, in which times are shown and dates without a time are interpreted
+ * @param patient the Patient of the record, or a missing node if it is not known
+ * @param resolver returns the resource of the same card that a Reference element points to
+ */
+public record ReadingContext(
+        Instant now, ZoneId zone, JsonNode patient, Function<JsonNode, Optional<JsonNode>> resolver) {
+    /** Returns a context with the clock's current instant and time zone, in which no reference resolves. */
+    public static ReadingContext of(Clock clock) {
+        return new ReadingContext(
+                clock.instant(), clock.getZone(), MissingNode.getInstance(), reference -> Optional.empty());
+    }
+
+    public ReadingContext withPatient(JsonNode resource) {
+        return new ReadingContext(now, zone, resource, resolver);
+    }
+
+    public ReadingContext withResolver(Function<JsonNode, Optional<JsonNode>> lookup) {
+        return new ReadingContext(now, zone, patient, lookup);
+    }
+
+    /** Returns whether all of a FHIR date lies in the past. */
+    boolean hasPassed(String date) {
+        return FhirDate.parse(date)
+                .filter(parsed -> !parsed.end(zone).isAfter(now))
+                .isPresent();
+    }
+
+    /** Returns whether all of a FHIR date lies in the future. */
+    boolean isFuture(String date) {
+        return FhirDate.parse(date)
+                .filter(parsed -> parsed.start(zone).isAfter(now))
+                .isPresent();
+    }
+
+    boolean hasEnded(JsonNode period) {
+        return hasPassed(text(period, "end"));
+    }
+
+    String formatDateTime(String date) {
+        return FhirDate.formatDateTime(date, zone);
+    }
+}

@@ -1,0 +1,107 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.DataTypeFormatter.formatChoice;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatMoney;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
+import static health.countersign.fhir.reading.FhirDate.formatDate;
+import static health.countersign.fhir.reading.FhirJson.concat;
+import static health.countersign.fhir.reading.FhirJson.firstOf;
+import static health.countersign.fhir.reading.FhirJson.firstPresent;
+import static health.countersign.fhir.reading.FhirJson.has;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.FhirJson.texts;
+import static health.countersign.fhir.reading.FhirJson.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+
+/**
+ * Reads FHIR resources of any type. A malformed element is skipped or shown as recorded, and never causes an exception.
+ *
+ * <pre>{@code
+ * ReadingContext context = ReadingContext.of(clock).withPatient(patient);
+ * Reading reading = ResourceReader.read(medicationRequest, context);
+ * if (reading.group() == Group.CURRENT) {
+ *     print(reading.title(), reading.summary());
+ * }
+ * }</pre>
+ */
+public final class ResourceReader {
+    private ResourceReader() {}
+
+    public static Reading read(JsonNode resource, ReadingContext context) {
+        Findings findings =
+                switch (text(resource, "resourceType")) {
+                    case "AllergyIntolerance" -> AllergyReader.read(resource, context);
+                    case "Appointment", "Encounter" -> VisitReader.read(resource, context);
+                    case "Claim" -> BillingReader.readClaim(resource);
+                    case "ClaimResponse", "ExplanationOfBenefit" -> BillingReader.readResponse(resource);
+                    case "Condition" -> ConditionReader.read(resource, context);
+                    case "MedicationRequest", "MedicationStatement" -> MedicationReader.read(resource, context);
+                    case "Observation" -> ObservationReader.read(resource, context);
+                    case "Patient" -> readPatient(new PatientFacts(resource, context));
+                    case "PaymentNotice", "PaymentReconciliation" -> BillingReader.readPayment(resource);
+                    default -> readOther(resource, context);
+                };
+        return new Reading(
+                TitleReader.title(resource, context),
+                findings.group(),
+                findings.severity(),
+                concat(StatusReader.qualifiers(resource), findings.labels()),
+                findings.details(),
+                texts(many(resource, "note"), note -> text(note, "text")));
+    }
+
+    /** Returns whether a resource was recorded by mistake. Such a resource belongs in no clinical list. */
+    public static boolean isEnteredInError(JsonNode resource) {
+        return List.of(text(resource, "status"), text(resource, "docStatus"), StatusReader.verificationStatus(resource))
+                .contains("entered-in-error");
+    }
+
+    /** Returns the name of a resource's type as clinicians know it, such as "Visit" for an Encounter. */
+    public static String typeName(JsonNode resource) {
+        return TitleReader.typeName(resource);
+    }
+
+    /** Formats an amount of the type Money, such as "$24,000.00". Returns an empty string if it has no value. */
+    public static String formatAmount(JsonNode money) {
+        return formatMoney(money);
+    }
+
+    private static Findings readPatient(PatientFacts facts) {
+        return new Findings(
+                Group.NONE, Severity.NONE, List.of(facts.death()), concat(List.of(facts.birthDate()), facts.telecom()));
+    }
+
+    private static Findings readOther(JsonNode resource, ReadingContext context) {
+        return Findings.of(
+                Group.NONE,
+                "",
+                formatConcepts(resource.path("statusReason")),
+                DosageFormatter.format(DosageFormatter.dosagesOf(resource), context),
+                formatConcepts(resource.path("bodySite")),
+                text(resource, "description"),
+                formatConcepts(resource.path("conclusionCode")),
+                text(resource, "conclusion"),
+                when(text(resource, "resourceType").equals("Procedure"), formatConcept(resource.path("outcome"))),
+                formatOccurrence(resource, context));
+    }
+
+    private static String formatOccurrence(JsonNode resource, ReadingContext context) {
+        boolean isAtAge = has(resource, "performedAge") || has(resource, "performedRange");
+        return firstOf(
+                formatPeriod(firstPresent(
+                        resource,
+                        "period",
+                        "performedPeriod",
+                        "occurrencePeriod",
+                        "effectivePeriod",
+                        "provision/period")),
+                text(firstPresent(resource, "performedString", "occurrenceString")),
+                TimingFormatter.format(resource.path("occurrenceTiming"), context),
+                isAtAge ? formatChoice(resource, "performed", context) : formatDate(ClinicalTime.dateOf(resource)));
+    }
+}

@@ -1,0 +1,128 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.Codings.HL7;
+import static health.countersign.fhir.reading.Codings.SNOMED;
+import static health.countersign.fhir.reading.Codings.codesIn;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatCode;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
+import static health.countersign.fhir.reading.FhirJson.concat;
+import static health.countersign.fhir.reading.FhirJson.distinct;
+import static health.countersign.fhir.reading.FhirJson.firstOf;
+import static health.countersign.fhir.reading.FhirJson.isTrue;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.FhirJson.texts;
+import static health.countersign.fhir.reading.FhirJson.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads the elements that change the meaning of a resource: statuses, negations and modifier extensions. */
+final class StatusReader {
+    private static final String IPS_ABSENT = "http://hl7.org/fhir/uv/ips/CodeSystem/absent-unknown-uv-ips";
+    private static final Map<String, String> SNOMED_CLINICAL_STATUSES =
+            Map.of("55561003", "active", "73425007", "inactive", "413322009", "resolved", "277022003", "remission");
+    private static final Map<String, String> SNOMED_VERIFICATION_STATUSES =
+            Map.of("410605003", "confirmed", "410516002", "refuted", "415684004", "unconfirmed");
+    /** SNOMED CT's statements that nothing is known, with their equivalents in the International Patient Summary. */
+    private static final Map<String, String> SNOMED_ABSENCES = Map.ofEntries(
+            Map.entry("716186003", "no-known-allergies"),
+            Map.entry("160244002", "no-known-allergies"),
+            Map.entry("409137002", "no-known-medication-allergies"),
+            Map.entry("429625007", "no-known-food-allergies"),
+            Map.entry("428607008", "no-known-environmental-allergies"),
+            Map.entry("716184000", "no-known-latex-allergy"),
+            Map.entry("1003774007", "no-known-latex-allergy"),
+            Map.entry("1631000175102", "no-allergy-info"),
+            Map.entry("160245001", "no-known-problems"),
+            Map.entry("787481004", "no-known-medications"));
+    /** Statuses that a reader assumes. Every other status is shown. */
+    private static final Set<String> EXPECTED_STATUSES = Set.of(
+            "active", "final", "completed", "finished", "current", "available", "confirmed", "booked", "fulfilled");
+
+    private static final Set<String> INACTIVE_STATUSES = Set.of("inactive", "remission", "resolved");
+    /** Intents that do not authorize anything yet. */
+    private static final Set<String> TENTATIVE_INTENTS = Set.of("proposal", "plan", "option");
+
+    private StatusReader() {}
+
+    static String clinicalStatus(JsonNode resource) {
+        return standardCode(
+                resource.path("clinicalStatus"),
+                SNOMED_CLINICAL_STATUSES,
+                HL7 + "condition-clinical",
+                HL7 + "allergyintolerance-clinical");
+    }
+
+    static String verificationStatus(JsonNode resource) {
+        return standardCode(
+                resource.path("verificationStatus"),
+                SNOMED_VERIFICATION_STATUSES,
+                HL7 + "condition-ver-status",
+                HL7 + "allergyintolerance-verification");
+    }
+
+    private static String standardCode(JsonNode concept, Map<String, String> snomed, String... systems) {
+        return firstOf(
+                firstOf(codesIn(concept, systems)),
+                firstOf(texts(codesIn(concept, SNOMED), code -> snomed.getOrDefault(code, ""))),
+                firstOf(codesIn(concept, "")),
+                text(concept));
+    }
+
+    /** Returns whether a problem or an allergy is over or was ruled out. */
+    static boolean isInactive(JsonNode resource) {
+        return INACTIVE_STATUSES.contains(clinicalStatus(resource))
+                || verificationStatus(resource).equals("refuted");
+    }
+
+    static boolean isTentative(JsonNode resource) {
+        return TENTATIVE_INTENTS.contains(text(resource, "intent"))
+                && !text(resource, "resourceType").equals("CarePlan");
+    }
+
+    /** Returns the statement, such as "No known allergies", if a concept records that there is nothing to list. */
+    static String absenceStatement(JsonNode concept) {
+        List<String> equivalents = texts(codesIn(concept, SNOMED), code -> SNOMED_ABSENCES.getOrDefault(code, ""));
+        return firstOf(texts(concat(codesIn(concept, IPS_ABSENT), equivalents), Terms.ABSENCES::find));
+    }
+
+    /** Returns the names of the modifier extensions, at any depth, and implicit rules. FHIR forbids ignoring them. */
+    static List<String> modifiers(JsonNode resource) {
+        List<String> urls = new ArrayList<>();
+        collectModifierUrls(resource, urls);
+        urls.add(text(resource, "implicitRules"));
+        return distinct(texts(urls, url -> url.substring(url.lastIndexOf('/', url.length() - 2) + 1)));
+    }
+
+    private static void collectModifierUrls(JsonNode element, List<String> urls) {
+        if (element.has("modifierExtension")) {
+            many(element, "modifierExtension").forEach(each -> urls.add(firstOf(text(each, "url"), "?")));
+        }
+        element.forEach(child -> collectModifierUrls(child, urls));
+    }
+
+    /** Returns the labels without which a resource would be misread, such as "ruled out" or "not done". */
+    static List<String> qualifiers(JsonNode resource) {
+        List<String> labels = new ArrayList<>();
+        labels.add(when(isTrue(resource, "doNotPerform"), "DO NOT GIVE OR PERFORM"));
+        modifiers(resource).forEach(name -> labels.add("meaning may be changed by “" + name + "”"));
+        labels.add(when(isTentative(resource), Terms.INTENTS.find(text(resource, "intent"))));
+        labels.add(formatStatus(text(resource, "status"), ""));
+        labels.add(formatStatus(text(resource, "docStatus"), ""));
+        labels.add(formatStatus(verificationStatus(resource), formatConcept(resource.path("verificationStatus"))));
+        labels.add(formatStatus(clinicalStatus(resource), formatConcept(resource.path("clinicalStatus"))));
+        labels.add(when(isTrue(resource, "isSubpotent"), "subpotent dose"));
+        return labels;
+    }
+
+    private static String formatStatus(String code, String localText) {
+        if (EXPECTED_STATUSES.contains(code)) {
+            return "";
+        }
+        return code.equals("unknown") ? "status unknown" : firstOf(formatCode(code), localText);
+    }
+}

@@ -1,0 +1,118 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.Codings.HL7;
+import static health.countersign.fhir.reading.Codings.codesIn;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatDuration;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatNumber;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
+import static health.countersign.fhir.reading.FhirJson.distinct;
+import static health.countersign.fhir.reading.FhirJson.enclosed;
+import static health.countersign.fhir.reading.FhirJson.firstOf;
+import static health.countersign.fhir.reading.FhirJson.has;
+import static health.countersign.fhir.reading.FhirJson.join;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.prefixed;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.FhirJson.texts;
+import static health.countersign.fhir.reading.FhirJson.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Formats the data type Timing, such as "twice daily with meals for 7 days". */
+final class TimingFormatter {
+    private static final Set<String> SHORTER_THAN_A_DAY = Set.of("s", "min", "h");
+
+    private TimingFormatter() {}
+
+    static String format(JsonNode timing, ReadingContext context) {
+        JsonNode repeat = timing.path("repeat");
+        String count = formatSpan(repeat, "count");
+        return join(
+                " ",
+                distinct(
+                        formatFrequency(repeat),
+                        formatAbbreviation(timing.path("code")),
+                        prefixed(
+                                "on ",
+                                join(
+                                        ", ",
+                                        texts(many(repeat, "dayOfWeek"), day -> Terms.WEEKDAYS.termOrCode(text(day))))),
+                        formatEvents(repeat),
+                        prefixed(
+                                "at ",
+                                join(
+                                        ", ",
+                                        texts(
+                                                many(repeat, "timeOfDay"),
+                                                time -> text(time).replaceFirst("^(\\d\\d:\\d\\d):00$", "$1")))),
+                        prefixed(
+                                "on ",
+                                join("; ", texts(many(timing, "event"), event -> context.formatDateTime(text(event))))),
+                        prefixed("over ", withUnit(formatSpan(repeat, "duration"), text(repeat, "durationUnit"))),
+                        prefixed(
+                                "for ",
+                                firstOf(
+                                        formatDuration(repeat.path("boundsDuration")),
+                                        formatRange(repeat.path("boundsRange"), DataTypeFormatter::formatDuration))),
+                        count.equals("1") ? "(once only)" : enclosed("(", count, " times in total)"),
+                        formatPeriod(repeat.path("boundsPeriod"))));
+    }
+
+    /** Formats an element together with its maximum, such as {@code period} and {@code periodMax}. */
+    private static String formatSpan(JsonNode repeat, String name) {
+        return join("–", distinct(formatAmount(repeat.path(name)), formatAmount(repeat.path(name + "Max"))));
+    }
+
+    /** The precision of a period has no meaning: "1.0" days is daily. */
+    private static String formatAmount(JsonNode number) {
+        return formatNumber(number.isBigDecimal() ? DoubleNode.valueOf(number.doubleValue()) : number);
+    }
+
+    private static String withUnit(String amount, String unit) {
+        return enclosed("", amount, prefixed(" ", Terms.timeUnit(unit, amount.equals("1"))));
+    }
+
+    private static String formatFrequency(JsonNode repeat) {
+        String stated = prefixed(when(!has(repeat, "frequency"), "up to "), formatSpan(repeat, "frequency"));
+        String period = formatSpan(repeat, "period");
+        if (period.isEmpty()) {
+            return formatTimes(stated);
+        }
+        // Without a frequency, a list of times or days determines how often the event occurs.
+        boolean isListed = Stream.of("when", "timeOfDay", "dayOfWeek")
+                .anyMatch(list -> many(repeat, list).size() > 1);
+        String times = firstOf(stated, when(!isListed, "1"));
+        String unit = text(repeat, "periodUnit");
+        String adverb = when(period.equals("1"), Terms.EVERY_UNIT.find(unit));
+        boolean isOnceImplied = times.equals("1") && (adverb.isEmpty() || SHORTER_THAN_A_DAY.contains(unit));
+        return join(" ", when(!isOnceImplied, formatTimes(times)), firstOf(adverb, "every " + withUnit(period, unit)));
+    }
+
+    private static String formatTimes(String count) {
+        return switch (count) {
+            case "1" -> "once";
+            case "2" -> "twice";
+            default -> enclosed("", count, " times");
+        };
+    }
+
+    private static String formatEvents(JsonNode repeat) {
+        String offset = formatNumber(repeat.path("offset"));
+        return join(
+                " ",
+                when(!offset.equals("0"), withUnit(offset, "min")),
+                join(" and ", texts(many(repeat, "when"), event -> Terms.EVENTS.termOrCode(text(event)))));
+    }
+
+    private static String formatAbbreviation(JsonNode concept) {
+        return firstOf(
+                text(concept, "text"),
+                Terms.ABBREVIATIONS.find(firstOf(codesIn(concept, HL7 + "v3-GTSAbbreviation"))),
+                formatConcept(concept));
+    }
+}

@@ -1,0 +1,169 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.Codings.HL7;
+import static health.countersign.fhir.reading.Codings.codesIn;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatName;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatRatio;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatReference;
+import static health.countersign.fhir.reading.FhirJson.distinct;
+import static health.countersign.fhir.reading.FhirJson.enclosed;
+import static health.countersign.fhir.reading.FhirJson.first;
+import static health.countersign.fhir.reading.FhirJson.firstOf;
+import static health.countersign.fhir.reading.FhirJson.firstPresent;
+import static health.countersign.fhir.reading.FhirJson.flatten;
+import static health.countersign.fhir.reading.FhirJson.has;
+import static health.countersign.fhir.reading.FhirJson.join;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.FhirJson.texts;
+import static health.countersign.fhir.reading.FhirJson.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Names a resource, and the resources that it refers to. */
+final class TitleReader {
+    private static final Pattern DIGIT = Pattern.compile("\\d");
+    private static final Pattern INNER_CAPITAL = Pattern.compile("(?<=.)[A-Z]");
+
+    private TitleReader() {}
+
+    static String typeName(JsonNode resource) {
+        String type = text(resource, "resourceType");
+        return firstOf(
+                Terms.TYPES.find(type),
+                INNER_CAPITAL
+                        .matcher(type)
+                        .replaceAll(letter -> " " + letter.group().toLowerCase(Locale.ROOT)));
+    }
+
+    /** Returns the name of a resource, or the name of its type if it has none. */
+    static String title(JsonNode resource, ReadingContext context) {
+        JsonNode concept = firstPresent(
+                resource,
+                "medicationCodeableConcept",
+                "vaccineCode",
+                "code/0",
+                "code",
+                "codeCodeableConcept",
+                "suppliedItem/itemCodeableConcept",
+                "item/0/productOrService",
+                "item/productOrService");
+        JsonNode medication = resource.path("medicationReference");
+        return firstOf(
+                StatusReader.absenceStatement(concept),
+                text(resource, "resourceType").equals("Medication")
+                        ? medicationTitle(resource)
+                        : conceptTitle(concept, resource),
+                resolve(medication, resource, context)
+                        .map(TitleReader::medicationTitle)
+                        .orElse(""),
+                text(medication, "display"),
+                fallbackTitle(resource),
+                text(resource, "title"),
+                text(resource, "name"),
+                readableConcepts(resource.path("type")),
+                readableConcepts(resource.path("category")),
+                typeName(resource));
+    }
+
+    /**
+     * Names the target of a reference. An unresolved address says nothing to a clinician, and gives an empty string.
+     */
+    static String referenceTitle(JsonNode reference, JsonNode resource, ReadingContext context) {
+        String display = text(reference, "display");
+        return display.isEmpty()
+                ? resolve(reference, resource, context)
+                        .map(target -> title(target, context))
+                        .orElse("")
+                : display;
+    }
+
+    /** Returns the resource that a reference points to, either inside the referring resource or on its card. */
+    private static Optional<JsonNode> resolve(JsonNode reference, JsonNode resource, ReadingContext context) {
+        String target = text(reference, "reference");
+        if (target.startsWith("#")) {
+            return many(resource, "contained").stream()
+                    .filter(each -> target.equals("#" + text(each, "id")))
+                    .findFirst();
+        }
+        return target.isEmpty() ? Optional.empty() : context.resolver().apply(reference);
+    }
+
+    /** Formats a concept for a title. A bare code such as 8867-4 gets the name of the resource type. */
+    private static String conceptTitle(JsonNode concept, JsonNode resource) {
+        String name = formatConcept(concept);
+        boolean isBareCode = DIGIT.matcher(name).find() && has(concept, "coding") && !isReadable(concept);
+        return isBareCode ? typeName(resource) + " " + name : name;
+    }
+
+    private static String medicationTitle(JsonNode medication) {
+        List<JsonNode> ingredients = many(medication, "ingredient");
+        String composition = join(
+                " + ",
+                texts(
+                        ingredients,
+                        each -> join(
+                                " ",
+                                firstOf(
+                                        formatConcept(each.path("itemCodeableConcept")),
+                                        formatReference(each.path("itemReference"))),
+                                formatRatio(each.path("strength")))));
+        String name = conceptTitle(medication.path("code"), medication);
+        // A name without a number does not state the strength.
+        boolean needsStrength =
+                !DIGIT.matcher(name).find() && ingredients.stream().anyMatch(each -> has(each, "strength"));
+        return name.isEmpty() ? composition : name + when(needsStrength, enclosed(" (", composition, ")"));
+    }
+
+    private static String fallbackTitle(JsonNode resource) {
+        return switch (text(resource, "resourceType")) {
+            case "AllergyIntolerance" -> AllergyReader.allergenWithoutCode(resource);
+            case "Appointment" ->
+                firstOf(text(resource, "description"), readableConcepts(resource.path("serviceType")));
+            case "Consent" -> firstOf(readableConcepts(resource.path("category")), directiveTitle(resource));
+            case "Coverage" -> join(", ", distinct(texts(many(resource, "payor"), payor -> text(payor, "display"))));
+            case "Device" -> text(first(many(resource, "deviceName").stream()), "name");
+            case "Encounter" ->
+                firstOf(
+                        readableConcepts(resource.path("type")),
+                        Terms.ENCOUNTER_CLASSES.find(text(resource, "class", "code")),
+                        text(resource, "class", "display"));
+            case "FamilyMemberHistory" ->
+                join(
+                        ": ",
+                        formatConcept(resource.path("relationship")),
+                        formatConcepts(flatten(many(resource, "condition"), "code")));
+            case "Goal" -> formatConcept(resource.path("description"));
+            case "Patient" -> PatientFacts.nameOf(resource);
+            case "Practitioner", "RelatedPerson" -> formatName(first(many(resource, "name").stream()));
+            default -> "";
+        };
+    }
+
+    private static String directiveTitle(JsonNode consent) {
+        List<String> kinds =
+                texts(codesIn(consent.path("category"), HL7 + "consentcategorycodes"), Terms.DIRECTIVES::find);
+        return firstOf(
+                join(", ", distinct(kinds)),
+                when(
+                        codesIn(consent.path("scope"), HL7 + "consentscope").contains("adr"),
+                        Terms.DIRECTIVES.find("acd")));
+    }
+
+    private static String readableConcepts(JsonNode concepts) {
+        return formatConcepts(
+                many(concepts).stream().filter(TitleReader::isReadable).toList());
+    }
+
+    private static boolean isReadable(JsonNode concept) {
+        return !text(concept, "text").isEmpty()
+                || !texts(many(concept, "coding"), coding -> text(coding, "display"))
+                        .isEmpty();
+    }
+}
