@@ -103,7 +103,7 @@ class Page {
 
   showVersion() {
     const { consortium, version, lanes } = this.consortium.tree;
-    setText(byId('consortium'), `${consortium}, version ${version} · ${lanes} lanes ·`);
+    setText(byId('consortium'), `${consortium}, version ${version} · ${lanes} ${lanes === 1 ? 'lane' : 'lanes'} ·`);
   }
 
   showMembers() {

@@ -52,7 +52,7 @@ export class Filters {
     this.card = card;
     this.cardChip.hidden = !card;
     this.cardChip.textContent = card ? `card ${card.slice(0, 8)} ✕` : '';
-    this.cardChip.setAttribute('aria-label', 'Show all cards again');
+    this.cardChip.setAttribute('aria-label', `card ${card.slice(0, 8)}: show all cards again`);
     this.changed();
   }
 

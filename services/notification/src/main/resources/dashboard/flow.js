@@ -70,7 +70,10 @@ export class Flow {
     const newer = above + this.pending;
     this.newer.hidden = newer < 1;
     if (newer >= 1) this.newer.textContent = `↑ ${number(newer)} newer`;
-    this.frame.setAttribute('aria-activedescendant', this.selected ? `change-${this.selected.id}` : '');
+    // The selected change has no row while it is scrolled out of view or filtered out.
+    const active = this.rows.find((row) => row.change === this.selected);
+    if (active) this.frame.setAttribute('aria-activedescendant', active.element.id);
+    else this.frame.removeAttribute('aria-activedescendant');
   }
 
   /** Rows are kept in a ring, so that a change keeps its row while the list moves by a few. */

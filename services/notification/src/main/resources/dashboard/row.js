@@ -59,6 +59,7 @@ export class Row {
       const state = answer === 'awaited' && change.ended ? 'unneeded' : answer;
       if (element.dataset.answer !== state) element.dataset.answer = state;
       element.title = `${this.consortium.name(id)}: ${WORDS[state]}`;
+      element.firstChild.setAttribute('aria-label', WORDS[state]);
     });
     this.note.dataset.remark = String(!change.refusals.length && !change.lost);
     setText(this.note, note(change, this.consortium));
@@ -68,7 +69,6 @@ export class Row {
     setText(this.stage, STAGE[change.stage]);
     this.track.dataset.progress = change.progress || change.story.length && 1;
     setText(this.fact, fact(change));
-    this.element.setAttribute('aria-label', `${change.section} change by ${this.consortium.name(change.author)}, ${STAGE[change.stage]}. ${this.note.textContent}`);
   }
 }
 
@@ -81,7 +81,7 @@ export const WORDS = {
 };
 
 export function chip(text, answer = 'awaited') {
-  return el('span', { class: 'chip', 'data-answer': answer }, el('span', { class: 'sign', 'aria-hidden': 'true' }), el('span', { class: 'chip-name' }, text));
+  return el('span', { class: 'chip', 'data-answer': answer }, el('span', { class: 'sign', role: 'img', 'aria-label': WORDS[answer] }), el('span', { class: 'chip-name' }, text));
 }
 
 /** Why somebody refused it or, if nobody did, what somebody found odd. */
