@@ -62,6 +62,7 @@ steps:
         type: &professional {coding: [{system: <hl7>/claim-type, code: professional}]}
         priority: {coding: [{system: <hl7>/processpriority, code: normal}]}
         created: <today-46>
+        billablePeriod: {start: <today-48 15:00>, end: <today-48 15:30>}
         provider: {display: Hospital A}
         insurer: *insurer
         insurance: [{sequence: 1, focal: true, coverage: {reference: Coverage/<coverage>}}]
@@ -73,6 +74,7 @@ steps:
         id: <mri-claim>
         identifier: [{system: "urn:oid:2.999.50.4", value: C-10517}]
         created: <today-39>
+        billablePeriod: {start: <today-41 09:00>, end: <today-41 09:45>}
         item:
           - {sequence: 1, productOrService: {text: MRI of the left knee}, servicedDate: <today-41>,
              encounter: [*imaging], net: &usd1250 {value: 1250, currency: USD}}

@@ -10,7 +10,7 @@ import health.countersign.lab.local.LocalConsortium;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Builds the text shown after a consortium starts: its addresses, a sample request, and links to its web pages. */
 final class StartupBanner {
@@ -24,34 +24,43 @@ final class StartupBanner {
      */
     static List<String> lines(ConsortiumDirectoryLayout files, ProgramAddresses addresses) {
         LocalKeyTokenIssuer tokens = LocalKeyTokenIssuer.of(files);
-        return lines(
-                files,
-                addresses,
-                organization -> addresses
-                        .services()
-                        .get(organization)
-                        .resolve("/record/#token=" + tokens.token(organization, SUBJECT, LocalTokenScopes.ALL)),
-                organization -> URI.create(addresses.notification() + "/#token="
-                        + tokens.notificationToken(organization, SUBJECT, LocalTokenScopes.ALL)));
+        OrganizationId main = mainOrganization(addresses);
+        return Stream.concat(
+                        addressLines(files, addresses),
+                        linkLines(
+                                addresses
+                                        .services()
+                                        .get(main)
+                                        .resolve("/record/#token=" + tokens.token(main, SUBJECT, LocalTokenScopes.ALL)),
+                                URI.create(addresses.notification() + "/#token="
+                                        + tokens.notificationToken(main, SUBJECT, LocalTokenScopes.ALL))))
+                .toList();
     }
 
     /**
      * Returns the startup banner for a consortium that runs in this JVM. Opening a link in the banner signs the browser
      * in, and the browser stays signed in.
+     *
+     * @param brief whether to omit the links, which the start page also has, so that the output fits on one screen
      */
-    static List<String> lines(LocalConsortium local) {
-        return lines(local.files(), local.addresses(), local::page, local::dashboard);
+    static List<String> lines(LocalConsortium local, boolean brief) {
+        OrganizationId main = mainOrganization(local.addresses());
+        return Stream.concat(
+                        addressLines(local.files(), local.addresses()),
+                        brief ? Stream.empty() : linkLines(local.page(main), local.dashboard(main)))
+                .toList();
     }
 
-    private static List<String> lines(
-            ConsortiumDirectoryLayout files,
-            ProgramAddresses addresses,
-            Function<OrganizationId, URI> page,
-            Function<OrganizationId, URI> dashboard) {
-        OrganizationId first = addresses.services().keySet().stream()
+    /** Returns the organization that examples and links use: the first hospital, or else the first member. */
+    static OrganizationId mainOrganization(ProgramAddresses addresses) {
+        return addresses.services().keySet().stream()
                 .filter(organization -> organization.value().startsWith("hospital"))
                 .findFirst()
                 .orElseGet(() -> addresses.services().keySet().iterator().next());
+    }
+
+    private static Stream<String> addressLines(ConsortiumDirectoryLayout files, ProgramAddresses addresses) {
+        OrganizationId main = mainOrganization(addresses);
         List<String> lines = new ArrayList<>();
         lines.add("");
         lines.add("For local evaluation only: the keys of all organizations are in " + files.directory());
@@ -62,16 +71,20 @@ final class StartupBanner {
         lines.add("");
         lines.add("curl -H \"Authorization: Bearer $(%s)\" %s/fhir/Patient"
                 .formatted(
-                        SuggestedCommandLine.of("token", first, "--dir", files.directory()),
-                        addresses.services().get(first)));
+                        SuggestedCommandLine.of("token", main, "--dir", files.directory()),
+                        addresses.services().get(main)));
         lines.add("");
-        lines.add("View patient records in a browser:");
-        lines.add("  " + page.apply(first));
-        lines.add("");
-        lines.add("Watch changes live, or look up a change that you sent:");
-        lines.add("  " + dashboard.apply(first));
-        lines.add("");
-        return lines;
+        return lines.stream();
+    }
+
+    private static Stream<String> linkLines(URI recordPage, URI dashboard) {
+        return Stream.of(
+                "View patient records in a browser:",
+                "  " + recordPage,
+                "",
+                "Watch changes live, or look up a change that you sent:",
+                "  " + dashboard,
+                "");
     }
 
     private static String line(Object name, Object address) {

@@ -19,11 +19,17 @@ import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalGatewayRunner;
 import health.countersign.lab.local.LocalPorts;
 import health.countersign.lab.samples.SampleLoader;
+import health.countersign.lab.samples.SampleProgressFile;
+import health.countersign.lab.start.BrowserLauncher;
+import health.countersign.lab.start.StartPageServer;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,6 +51,7 @@ import picocli.CommandLine.ParentCommand;
         },
         footer = {
             "  countersign up",
+            "  countersign up --samples             add patients and open the start page",
             "  countersign up --dir data --port 18080",
             "  countersign up --consortium agreement.json --free-ports",
             "  countersign up --copies 2            survive the loss of any one process",
@@ -56,6 +63,8 @@ import picocli.CommandLine.ParentCommand;
             "3:Failed to start, for example because a port is in use."
         })
 public final class UpCommand extends ConsoleCommand {
+    private static final String STARTING = "starting the consortium";
+
     @ParentCommand
     private LabRootCommand parent;
 
@@ -129,8 +138,14 @@ public final class UpCommand extends ConsoleCommand {
             description = "YAML file with settings for all gateways, such as mllp.hl7v2.time-zone.")
     private Path gatewaySettings;
 
-    @Option(names = "--samples", description = "Add five invented patients, unless the directory already has them.")
+    @Option(
+            names = "--samples",
+            description = "Add five invented patients, unless the directory already has them. On a terminal, also"
+                    + " open the start page in a browser. There is no start page with separate processes.")
     private boolean samples;
+
+    @Option(names = "--no-browser", description = "With --samples, do not open a browser.")
+    private boolean noBrowser;
 
     @Mixin
     private SmartClientOptions smart;
@@ -151,37 +166,71 @@ public final class UpCommand extends ConsoleCommand {
                 run(console, founders, stop);
             }
         } finally {
+            console.clearStatus();
             stop.done();
         }
         return ExitCode.OK;
     }
 
-    private void run(Console console, FoundingTerms founders, ShutdownSignal stop) {
+    private void run(Console console, FoundingTerms founders, ShutdownSignal stop) throws Exception {
         ConsortiumDirectoryLayout files = directory.files();
         LogConfigurator.logTo(files.log(), parent.verbose());
-        Runnable amend = amendmentStep(console, files);
+        long startNanos = System.nanoTime();
+        Runnable amend = amendmentStep(files, console::status);
         LocalGatewayRunner gateways = gateways(files);
-        Runnable afterStart = () -> {
+        LocalConsortiumSettings settings =
+                new LocalConsortiumSettings(files, ports(), founders).withSmartClients(smart.clients());
+        try (LocalConsortium local = LocalConsortium.start(settings, startProgress(console));
+                gateways) {
             amend.run();
             gateways.start(withGateway);
-        };
-        try (LocalConsortium local = LocalConsortiumStarter.start(
-                        console,
-                        new LocalConsortiumSettings(files, ports(), founders).withSmartClients(smart.clients()),
-                        afterStart);
-                gateways) {
             loadSamples(console, files, local.addresses(), gateways);
-            StartupBanner.lines(local).forEach(console::line);
-            gateways.lines().forEach(console::line);
-            stop.await();
-            console.note("stopping");
+            try (StartPageServer startPage = StartPageServer.start(
+                    local,
+                    StartupBanner.mainOrganization(local.addresses()),
+                    SampleProgressFile.read(files).patients())) {
+                announce(console, startPage.link(), files);
+                console.line(LocalConsortiumStarter.upLine(startNanos, files));
+                StartupBanner.lines(local, console.isTerminal()).forEach(console::line);
+                gateways.lines().forEach(console::line);
+                stop.await();
+                console.note("stopping");
+            }
         }
+    }
+
+    /** Shows that the startup has begun, and returns the listener for the components that have started. */
+    private BiConsumer<String, Long> startProgress(Console console) {
+        if (parent.verbose()) {
+            return LocalConsortiumStarter.timings(console);
+        }
+        if (console.isTerminal()) {
+            console.status(STARTING);
+        } else {
+            console.note(STARTING);
+        }
+        return (component, milliseconds) -> console.status(STARTING + ": started " + component);
+    }
+
+    /** Prints the start page's link. With {@code --samples}, also opens the link if a person is watching. */
+    private void announce(Console console, URI link, ConsortiumDirectoryLayout files) throws InterruptedException {
+        console.line("Start page: " + link);
+        if (samples && !noBrowser) {
+            Path redirect = files.signInKey().resolveSibling("start.html");
+            boolean opened =
+                    console.isTerminal() && BrowserLauncher.forDesktop().open(link, redirect);
+            console.line(
+                    opened
+                            ? "The page is opening in your browser. Press Ctrl-C here to stop."
+                            : "No browser was opened. Open the link in a browser on this machine.");
+        }
+        console.line("");
     }
 
     private void runAsProcesses(Console console, FoundingTerms founders, ShutdownSignal stop) throws Exception {
         ConsortiumDirectoryLayout files = cluster == null ? directory.files() : clusterFiles();
         LogConfigurator.logTo(files.log(), parent.verbose());
-        Runnable amend = amendmentStep(console, files);
+        Runnable amend = amendmentStep(files, console::note);
         try (MultiProcessLauncher programs = new MultiProcessLauncher(console, files, replicaCounts());
                 LocalGatewayRunner gateways = gateways(files)) {
             if (cluster == null) {
@@ -216,13 +265,13 @@ public final class UpCommand extends ConsoleCommand {
      * <p>Call this method before the startup creates the consortium file, because a consortium counts as new only while
      * that file does not exist.
      */
-    private static Runnable amendmentStep(Console console, ConsortiumDirectoryLayout files) {
+    private static Runnable amendmentStep(ConsortiumDirectoryLayout files, Consumer<String> report) {
         if (Files.exists(files.consortium())) {
             return () -> {};
         }
         return () -> {
             FirstAmendmentSubmitter.apply(files);
-            console.note("applied the first amendment (update of the consortium's configuration)");
+            report.accept("applied the first amendment (update of the consortium's configuration)");
         };
     }
 

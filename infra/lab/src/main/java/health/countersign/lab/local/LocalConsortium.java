@@ -161,6 +161,20 @@ public final class LocalConsortium implements AutoCloseable {
         return identityProvider.link(organization);
     }
 
+    /**
+     * Returns a link that signs in the browser and redirects to a view of an organization's record page.
+     *
+     * @param query the view's URL-encoded query, such as {@code card=ID&tab=results}
+     */
+    public URI page(OrganizationId organization, String query) {
+        return identityProvider.link(organization, query);
+    }
+
+    /** Returns a link that signs in the browser as a patient, and redirects to a view of the patient's own record. */
+    public URI patientPage(OrganizationId organization, String patient, String query) {
+        return identityProvider.patientLink(organization, patient, query);
+    }
+
     /** Returns a link that signs in the browser and redirects to the dashboard. */
     public URI dashboard(OrganizationId organization) {
         return identityProvider.dashboardLink(organization);

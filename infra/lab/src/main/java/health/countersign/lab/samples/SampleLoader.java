@@ -45,9 +45,9 @@ public final class SampleLoader {
     private void load(SampleTemplate sample, SampleClient client, SampleProgressFile progress) {
         try {
             List<SampleTemplate.Step> steps = sample.steps();
-            requireMembers(steps);
             for (SampleTemplate.Step step :
                     steps.stream().skip(progress.completedSteps(sample)).toList()) {
+                requireMembers(steps);
                 progress.completeStep(sample, write(step, steps, client));
             }
             if (progress.completedSteps(sample) == steps.size()

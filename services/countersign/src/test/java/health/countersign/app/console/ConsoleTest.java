@@ -8,6 +8,20 @@ import org.junit.jupiter.api.Test;
 
 class ConsoleTest {
     @Test
+    void nextOutputReplacesTheStatusOnTerminal() {
+        StringWriter output = new StringWriter();
+        PrintWriter out = new PrintWriter(output);
+        Console console = new Console(out, out, true);
+
+        console.status("one");
+        console.status("two");
+        console.line("result");
+        console.clearStatus();
+
+        assertThat(output.toString()).isEqualToIgnoringNewLines("\r\033[Kone\r\033[Ktwo\r\033[Kresult");
+    }
+
+    @Test
     void escapesTerminalControlCharacters() {
         StringWriter output = new StringWriter();
         PrintWriter out = new PrintWriter(output);

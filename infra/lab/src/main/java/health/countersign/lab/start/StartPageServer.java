@@ -1,0 +1,85 @@
+package health.countersign.lab.start;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import health.countersign.app.consortium.RandomSecretFile;
+import health.countersign.domain.Digest;
+import health.countersign.domain.OrganizationId;
+import health.countersign.lab.local.LocalConsortium;
+import health.countersign.lab.samples.SamplePatient;
+import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.HttpServerFactory;
+import health.countersign.platform.http.HttpSettings;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.http.WebPage;
+import health.countersign.platform.settings.Secret;
+import health.countersign.platform.settings.Settings;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.net.URI;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Serves the start page on a free loopback port. The page's files are public. Its links sign a browser in, so the
+ * server returns them only for the key in {@link #link}. The methods block, so do not call them on an event loop.
+ */
+public final class StartPageServer implements AutoCloseable {
+    private final Vertx vertx = Vertx.vertx();
+    private final String key;
+    private int port;
+
+    private StartPageServer(Secret signInKey) {
+        this.key =
+                Digest.of((signInKey.reveal() + " start page").getBytes(UTF_8)).hex();
+    }
+
+    /**
+     * Starts the server.
+     *
+     * @param main the organization whose dashboard, work lists and API reference the page links
+     * @throws IOException if the consortium's sign-in key cannot be read
+     */
+    public static StartPageServer start(LocalConsortium local, OrganizationId main, List<SamplePatient> samples)
+            throws IOException {
+        JsonObject links = StartPageLinks.of(local, main, samples);
+        StartPageServer server =
+                new StartPageServer(RandomSecretFile.loadOrCreate(local.files().signInKey()));
+        server.listen(links);
+        return server;
+    }
+
+    private void listen(JsonObject links) {
+        HttpSettings settings = Settings.of(HttpSettings.class, Map.of("port", 0));
+        WebPage page = WebPage.read("/start/");
+        Router router = HttpServerFactory.router(vertx, settings);
+        router.get("/links.json").handler(context -> sendLinks(context, links));
+        router.get("/").handler(context -> page.send(context, ""));
+        router.get("/:name").handler(context -> page.send(context, context.pathParam("name")));
+        port = HttpServerFactory.serve(vertx, router, settings).await().actualPort();
+    }
+
+    private void sendLinks(RoutingContext context, JsonObject links) {
+        String given = Objects.toString(context.request().getHeader("authorization"), "");
+        if (!MessageDigest.isEqual(given.getBytes(UTF_8), ("Bearer " + key).getBytes(UTF_8))) {
+            throw Problems.unauthenticated();
+        }
+        context.response().putHeader("cache-control", "no-store");
+        ApiResponse.json(200, links.toBuffer()).send(context);
+    }
+
+    /** Returns the page's address. Anyone who has it can sign in to all organizations. */
+    public URI link() {
+        return URI.create("http://127.0.0.1:" + port + "/#" + key);
+    }
+
+    @Override
+    public void close() {
+        vertx.close().await();
+    }
+}

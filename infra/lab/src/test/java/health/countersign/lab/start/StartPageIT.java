@@ -1,0 +1,183 @@
+package health.countersign.lab.start;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import health.countersign.app.console.Console;
+import health.countersign.app.consortium.LocalKeyTokenIssuer;
+import health.countersign.app.consortium.LocalTokenScopes;
+import health.countersign.app.consortium.ProgramAddresses;
+import health.countersign.domain.OrganizationId;
+import health.countersign.lab.ConsortiumFixtures;
+import health.countersign.lab.samples.SampleLoader;
+import health.countersign.lab.samples.SamplePatient;
+import health.countersign.lab.samples.SampleProgressFile;
+import health.countersign.platform.http.Chromium;
+import health.countersign.platform.http.KeyboardNavigationChecker;
+import health.countersign.processes.Eventually;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the README's first command, and follows the links of the start page in a browser. */
+class StartPageIT {
+    private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
+
+    @TempDir
+    static Path directory;
+
+    @AutoClose
+    private static Chromium chromium;
+
+    @AutoClose
+    private static UpFixture up;
+
+    @BeforeAll
+    static void start() {
+        chromium = Chromium.start();
+        up = UpFixture.start(directory, "--samples");
+    }
+
+    @Test
+    void outputLeadsWithTheLink() {
+        assertThat(up.process().output())
+                .contains("starting the consortium\nStart page: " + up.link() + "\nNo browser was opened.")
+                .doesNotContain("could not add", "\033");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Miriam Castellano, Potassium",
+        "Walter Lindqvist, Discharge summary",
+        "Priya Raman, Denied",
+        "Jonathan Whitfield, Compare the records",
+        "Sofia Brandvold, Counseling for anxiety",
+        "Dashboard, as Hospital A",
+        "API reference, /v1/cards"
+    })
+    void linkShowsWhatItPromises(String link, String text) {
+        try (Page start = up.openStartPage(chromium, Chromium.WIDE)) {
+            assertThat(UpFixture.follow(start, link)
+                            .getByText(text)
+                            .locator("visible=true")
+                            .first())
+                    .isVisible();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Chromium.WIDE, Chromium.NARROW})
+    void isAccessible(int width) throws IOException {
+        try (Page page = up.openStartPage(chromium, width)) {
+            assertThat(KeyboardNavigationChecker.unreachableElements(page)).isEmpty();
+            assertThat(Chromium.a11yViolations(page)).isEmpty();
+            page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+            assertThat(Chromium.a11yViolations(page)).isEmpty();
+            assertThat(chromium.errors()).isEmpty();
+        }
+    }
+
+    @Test
+    void revealsNoLinkWithoutTheKey() throws Exception {
+        URI links = up.link().resolve("/links.json");
+        assertThat(ConsortiumFixtures.send(HttpRequest.newBuilder(links)).statusCode())
+                .isEqualTo(401);
+        assertThat(ConsortiumFixtures.send(ConsortiumFixtures.request(links, "wrong"))
+                        .statusCode())
+                .isEqualTo(401);
+        HttpResponse<String> allowed = ConsortiumFixtures.send(
+                ConsortiumFixtures.request(links, up.link().getFragment()));
+        assertThat(allowed.headers().allValues("cache-control")).containsExactly("no-store");
+        assertThat(allowed.headers().map()).doesNotContainKey("access-control-allow-origin");
+
+        try (Page page = chromium.page(Chromium.WIDE)) {
+            page.navigate(up.link().resolve("/").toString());
+            assertThat(page.getByRole(AriaRole.ALERT)).containsText("open the complete address");
+            assertThat(page.locator("a[href]")).hasCount(0);
+        }
+    }
+
+    @Test
+    void reviewersHaveNoRemarksOnTheSamples() throws Exception {
+        assertThat(histories()).hasSize(5).noneMatch(history -> history.contains("\"remarks\":[{"));
+    }
+
+    @Test
+    void gatewayHasOneRefusedMessage() {
+        Eventually.until(
+                () -> get(gateway().resolve("/v1/messages?state=refused")).contains("patient-mismatch"));
+    }
+
+    @Test
+    void repeatingEveryStepDuplicatesNothing() throws Exception {
+        List<String> before = histories();
+        Path progress = up.files().directory().resolve("samples.json");
+        Files.writeString(
+                progress,
+                new JsonObject(Files.readString(progress))
+                        .put("steps", new JsonObject())
+                        .encode());
+
+        assertThat(load(services(), Map.of(HOSPITAL, gateway()))).isEmpty();
+
+        assertThat(histories()).isEqualTo(before);
+        JsonObject messages = new JsonObject(get(gateway().resolve("/v1/messages?number=SAMPLE-1")));
+        assertThat(messages.getJsonArray("messages")).hasSize(1);
+    }
+
+    @Test
+    void secondRunSendsNoRequest() {
+        assertThat(load(Map.of(), Map.of())).isEmpty();
+    }
+
+    /** Loads the samples, and returns the output. */
+    private static String load(Map<OrganizationId, URI> services, Map<OrganizationId, URI> gateways) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        new SampleLoader(new Console(writer, writer, false), services, gateways).load(up.files());
+        return output.toString();
+    }
+
+    private static List<String> histories() throws Exception {
+        List<String> histories = new ArrayList<>();
+        for (SamplePatient patient : SampleProgressFile.read(up.files()).patients()) {
+            histories.add(get(services().get(HOSPITAL).resolve("/v1/cards/" + patient.card() + "/history")));
+        }
+        return histories;
+    }
+
+    private static Map<OrganizationId, URI> services() throws IOException {
+        return ProgramAddresses.read(up.files().addresses()).services();
+    }
+
+    private static URI gateway() {
+        return URI.create(
+                up.process().awaitOutput("hospital-a .* (\\S+)/v1/messages").group(1));
+    }
+
+    private static String get(URI address) throws Exception {
+        String token = LocalKeyTokenIssuer.of(up.files()).token(HOSPITAL, "test", LocalTokenScopes.ALL);
+        HttpResponse<String> response = ConsortiumFixtures.send(ConsortiumFixtures.request(address, token));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
+    }
+}
