@@ -31,7 +31,7 @@ export function locator(root, element, selector = FOCUSABLE) {
 }
 
 /**
- * Replaces the children of an element, and restores the expanded lists, the open disclosures, the focus and the scroll
+ * Replaces the children of an element, and restores the expanded lists, the disclosures, the focus and the scroll
  * position. A control whose text changes between redraws needs a `data-key` attribute to keep the focus.
  *
  * @param {HTMLElement} root
@@ -40,14 +40,14 @@ export function locator(root, element, selector = FOCUSABLE) {
 export function replaceKeepingState(root, nodes) {
   const { scrollX, scrollY } = window;
   const lists = [...root.querySelectorAll('.more[data-pages]')].map((each) => ({ find: locator(root, each, '.more'), pages: Number(each.getAttribute('data-pages')) }));
-  const disclosures = [...root.querySelectorAll('details[open]')].map((each) => locator(root, each, 'details'));
+  const disclosures = [...root.querySelectorAll('details')].map((each) => ({ find: locator(root, each, 'details'), isOpen: each.open }));
   const active = document.activeElement;
   const focused = active && active !== root && root.contains(active) ? locator(root, active) : undefined;
   root.replaceChildren(...nodes);
   for (const { find, pages } of lists) {
     for (let page = 1; page < pages; page += 1) find()?.dispatchEvent(new Event('expand'));
   }
-  disclosures.forEach((find) => find()?.setAttribute('open', ''));
+  disclosures.forEach(({ find, isOpen }) => find()?.toggleAttribute('open', isOpen));
   if (focused) (focused() ?? root).focus({ preventScroll: true });
   scrollTo(scrollX, scrollY);
 }

@@ -311,7 +311,7 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         card = register(patient, "Tanaka", HOSPITAL_B);
         JsonObject appointment = json("""
                 {resourceType: 'Appointment', id: 'visit', status: 'booked', description: 'Annual checkup',
-                 start: '2027-03-01T09:00:00Z', end: '2027-03-01T09:30:00Z',
+                 start: '2099-03-01T09:00:00Z', end: '2099-03-01T09:30:00Z',
                  participant: [{actor: ?, status: 'accepted'}]}
                 """, reference("Patient/" + patient));
         // The receptionist may see only one entry of this change, so its proof has masked leaves.
@@ -323,7 +323,7 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         click("Search");
         click(AriaRole.LINK, "Tanaka");
 
-        assertThat(record.section("Visits", "Appointments")).containsText("Annual checkup");
+        assertThat(record.section("Visits", "Upcoming visits")).containsText("Annual checkup");
         assertThat(page.locator("main")).containsText("only part of this record. Not shown: Allergies, Medications");
         record.assertVerification("All 2 entries are " + VERIFIED);
         assertThat(record.badge()).containsText("Partly verified");

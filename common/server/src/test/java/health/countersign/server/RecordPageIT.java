@@ -58,11 +58,10 @@ class RecordPageIT extends MemberApiTestBase {
         openPage("hospital-a", Chromium.WIDE);
         find(family + " 3.2.1980");
 
-        assertThat(record.section("Summary", "Current medications")).containsText("10 mg, 2 × a day");
+        assertThat(record.section("Summary", "Current medications")).containsText("10 mg twice daily");
         assertThat(record.section("Summary", "Current medications")).containsText("Recorded by Clinic");
         assertThat(page.locator(".allergies")).containsText("Penicillin");
-        assertThat(record.section("History", "Version history"))
-                .containsText("dose: 5 mg, 2 × a day → 10 mg, 2 × a day");
+        assertThat(record.section("History", "Version history")).containsText("5 mg twice daily → 10 mg twice daily");
         assertThat(record.section("Sharing", "Access log")).containsText("treatment");
         checkAccessibility();
     }
@@ -242,7 +241,7 @@ class RecordPageIT extends MemberApiTestBase {
             openPage("hospital-a", Chromium.WIDE);
             find(family);
 
-            assertThat(page.locator(".allergies")).containsText("Latex (pending approval by Clinic, Hospital B)");
+            assertThat(page.locator(".allergies")).containsText("Latex: pending approval by Clinic, Hospital B");
             record.section("History", "Pending approval")
                     .getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName("Withdraw"))
                     .click();

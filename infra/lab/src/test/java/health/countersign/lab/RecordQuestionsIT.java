@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -85,7 +86,8 @@ class RecordQuestionsIT {
     void showsNewsSinceLastVisit() {
         openRecord(HOSPITAL, PATIENT);
 
-        assertThat(record.section("Summary", "Recent activity")).containsText("The last visit was on May 3, 2025");
+        assertThat(record.section("Summary", "Recent activity"))
+                .containsText(Pattern.compile("Last visit.*May 3, 2025.*New since"));
         assertThat(record.section("Summary", "Recent activity")).containsText("Dental consultation and report");
     }
 
@@ -97,7 +99,7 @@ class RecordQuestionsIT {
                 record.section("Billing", "Claims").getByRole(AriaRole.ROW).filter(having("May 3, 2025"));
         assertThat(claim).containsText("$2,673.95");
         assertThat(claim).containsText("$2,070.72");
-        assertThat(claim).containsText("paid in part");
+        assertThat(claim).containsText("Partially paid");
     }
 
     @Test
