@@ -25,6 +25,7 @@ except MultipleResourcesFound as refused:  # its name for every 412
 
 found = [each.id for each in client.resources("Observation").search(patient=patient).limit(7)]
 assert len(found) == len(set(found)) == 40, found
+assert client.resources("Observation").search(patient=patient).count() == 40
 
 number = "urn:example:numbers|" + str(uuid4())
 once = {"identifier": [dict(zip(("system", "value"), number.split("|")))]}

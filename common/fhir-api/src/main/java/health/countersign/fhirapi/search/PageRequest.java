@@ -67,6 +67,8 @@ public record PageRequest(int count, Optional<Cursor> after, boolean total, Reso
                 case "_count" -> count = count(value);
                 case SearchQuery.CURSOR -> after = Optional.of(Cursor.read(value));
                 case "_total" -> total = oneOf(value, List.of("none", "estimate", "accurate")) == 2;
+                // The fhirpy client sends this parameter of the Aidbox server to count matches.
+                case "_totalMethod" -> total = oneOf(value, List.of("none", "estimate", "count")) == 2;
                 case "_elements" -> elements.addAll(SearchQuery.list(value));
                 case "_summary" -> summary(value);
                 default -> {

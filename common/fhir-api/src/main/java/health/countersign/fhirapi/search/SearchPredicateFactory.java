@@ -87,7 +87,7 @@ record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Opti
                 }
             }
             if (targets.isEmpty() && !patientParameter) {
-                external.add(value);
+                external.addAll(spellings(criterion, value));
             }
         }
         if (texts.isEmpty() && external.isEmpty()) {
@@ -107,6 +107,21 @@ record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Opti
                         || externalCriterion.filter(resource::matches).isPresent(),
                 externalCriterion.isPresent() ? Optional.empty() : Optional.of(cards),
                 false);
+    }
+
+    /** Returns the forms in which resources can state a reference: relative, and with this server's base URL. */
+    private List<String> spellings(Criterion criterion, String value) {
+        String relative = withoutBaseUrl(value);
+        Stream<String> typed = relative.contains("/")
+                ? Stream.of(relative)
+                : (criterion.modifier().isEmpty() ? criterion.parameter().targets() : List.of(criterion.modifier()))
+                        .stream().map(type -> type + "/" + relative);
+        return Stream.concat(Stream.of(relative), typed.map(reference -> baseUrl + "/" + reference))
+                .toList();
+    }
+
+    private String withoutBaseUrl(String text) {
+        return text.startsWith(baseUrl + "/") ? text.substring(baseUrl.length() + 1) : text;
     }
 
     /**
@@ -169,11 +184,12 @@ record SearchPredicateFactory(ResourceRepository resources, String baseUrl, Opti
      * base URL of this server.
      */
     private List<CurrentResourceVersion> targets(Criterion criterion, String text) {
-        String local = text.startsWith(baseUrl + "/") ? text.substring(baseUrl.length() + 1) : text;
+        String local = withoutBaseUrl(text);
         if (!local.contains("/")) {
             return resources.findByName(local).stream()
                     .filter(target -> criterion.modifier().isEmpty()
-                            || criterion.modifier().equals(target.type()))
+                            ? criterion.parameter().canTarget(target.type())
+                            : criterion.modifier().equals(target.type()))
                     .toList();
         }
         FhirReference reference = FhirReference.of(local);

@@ -86,8 +86,20 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
                 QuantityCondition condition = QuantityCondition.of(value);
                 yield found -> condition.matches(QuantityInterval.decode(found));
             }
-            case REFERENCE -> IndexedSearchValues.reference(SearchValueSyntax.unescape(value))::equals;
+            case REFERENCE -> reference(IndexedSearchValues.reference(SearchValueSyntax.unescape(value)));
             case URI -> IndexedSearchValues.toStored(SearchValueSyntax.unescape(value))::equals;
+        };
+    }
+
+    /** Matches a reference by its text. A bare id also matches a relative reference of any type that has that id. */
+    private Predicate<String> reference(String value) {
+        if (value.contains("/")) {
+            return value::equals;
+        }
+        return found -> {
+            int slash = found.indexOf('/');
+            return found.substring(slash + 1).equals(value)
+                    && (modifier.isEmpty() || slash < 0 || found.startsWith(modifier + "/"));
         };
     }
 
