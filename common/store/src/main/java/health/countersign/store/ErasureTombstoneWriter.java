@@ -6,6 +6,8 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Proposal;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.audit.AuditLogRedactor;
+import health.countersign.store.bulk.ExportJobTable;
+import health.countersign.store.bulk.GroupTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.erased.ErasedDataRegistry;
@@ -93,7 +95,10 @@ record ErasureTombstoneWriter(SqlSession session) {
                 });
     }
 
+    /** Removes a card's patient from the data that is not part of any card: Groups, exports and the audit log. */
     private void redact(CardId card, ChangeId erasure, List<JsonNode> patients) {
+        new GroupTable(session).removeCard(card);
+        new ExportJobTable(session).removeCard(card);
         ErasedPatientQueryRedactor redactor = new ErasedPatientQueryRedactor(card, patients);
         if (patients.isEmpty()) {
             new AuditLogRedactor(session).redactCard(card, erasure, redactor::redact);

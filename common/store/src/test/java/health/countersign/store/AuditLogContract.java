@@ -13,8 +13,12 @@ import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.audit.AuditLogVerifier;
 import health.countersign.store.audit.LegacyAuditLogMigration;
+import health.countersign.store.bulk.ExportJob;
+import health.countersign.store.bulk.ExportJobTable;
+import health.countersign.store.bulk.GroupTable;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CardResourceScanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -185,6 +189,51 @@ public abstract class AuditLogContract {
         deleteReadModel();
         open();
         assertThat(recorded()).hasSize(6);
+    }
+
+    @Test
+    void groupsSurviveARebuildAndExportJobsDoNot() throws Exception {
+        List<GroupTable.Member> members =
+                List.of(new GroupTable.Member(CardId.random(), "{}"), new GroupTable.Member(CARD, "{}"));
+        database.write(session -> new GroupTable(session).put("g", "{}", members))
+                .get();
+        assertThat(database.write(AuditLogContract::runExportJob).get()).containsExactly(CARD);
+
+        database.close();
+        deleteReadModel();
+        open();
+
+        assertThat(database.<Boolean>read(session -> new ExportJobTable(session).exists("j")))
+                .isFalse();
+        TestStoreFactory.run(database, session -> {
+            GroupTable groups = new GroupTable(session);
+            groups.removeCard(CARD);
+            assertThat(groups.find("g")).map(GroupTable.Group::version).hasValue(2L);
+            assertThat(groups.members("g")).map(GroupTable.Membership::member).containsExactly(members.get(0));
+            groups.delete("g");
+            assertThat(groups.all()).isEmpty();
+        });
+    }
+
+    /** Runs the statements of a job, and returns the cards that it audits. */
+    private static List<CardId> runExportJob(SqlSession session) {
+        ExportJobTable jobs = new ExportJobTable(session);
+        ExportJob.KickOff kickOff =
+                new ExportJob.KickOff("warehouse", "$export", List.of("Patient"), Optional.empty(), Optional.empty());
+        jobs.add("j", kickOff);
+        jobs.deleteBefore(0);
+        jobs.addCards("j", List.of(new ExportJobTable.ExportedCard(CARD, Long.MIN_VALUE, Optional.empty(), false)));
+        jobs.complete("j", "{}");
+        jobs.removeCard(CardId.random());
+        assertThat(jobs.find("j")).map(ExportJob::kickOff).hasValue(kickOff);
+        assertThat(jobs.cards("j", "", 2)).hasSize(1);
+        CardResourceScanner scanner = new CardResourceScanner(session);
+        assertThat(scanner.cards("", 1)).isEmpty();
+        assertThat(scanner.changedSince(CARD, Long.MIN_VALUE, "Patient", "", 1)).isEmpty();
+        assertThat(scanner.withMissingFiles(CARD)).isEmpty();
+        List<CardId> audited = jobs.markAudited("j", List.of(CARD));
+        assertThat(jobs.markAudited("j", List.of(CARD))).isEmpty();
+        return audited;
     }
 
     /** Deletes the read model, as operators do to have it rebuilt. */

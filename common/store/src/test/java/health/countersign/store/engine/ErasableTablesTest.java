@@ -33,6 +33,8 @@ class ErasableTablesTest {
             "erasure_receipts",
             "erasure_scopes",
             "erasures",
+            "export_cards",
+            "export_jobs",
             "faults",
             "lanes",
             "link_review_start",
@@ -49,11 +51,19 @@ class ErasableTablesTest {
             "transactions");
 
     /**
-     * The tables of the audit log's file. {@code AuditLogRedactor} erases patient data from {@code read_records}. The
+     * The tables of the audit log's file. {@code AuditLogRedactor} erases patient data from {@code read_records}.
+     * {@code GroupTable} removes the patient from the Groups. The
      * other tables hold only ids, positions, keyed hashes and the key of those hashes.
      */
     private static final Set<String> BESIDE_AUDIT_LOG = Set.of(
-            Migrations.HISTORY, "erased_copies", "erased_copy_changes", "read_records", "tombstone_key", "tombstones");
+            Migrations.HISTORY,
+            "erased_copies",
+            "erased_copy_changes",
+            "patient_group_members",
+            "patient_groups",
+            "read_records",
+            "tombstone_key",
+            "tombstones");
 
     @TempDir
     private Path directory;
@@ -79,7 +89,7 @@ class ErasableTablesTest {
                     session.list("SELECT name FROM other.sqlite_master WHERE type = 'table'", row -> row.getString(1)));
 
             assertThat(tables)
-                    .as("an erasure deletes no rows beside the audit log, so a new table must hold no patient data")
+                    .as("a new table beside the audit log needs its step in ErasureTombstoneWriter, or no patient data")
                     .containsExactlyInAnyOrderElementsOf(BESIDE_AUDIT_LOG);
         }
     }
