@@ -31,14 +31,27 @@ record AttachmentResponseWriter(AttachmentFileService files) {
         if (all.isEmpty()) {
             return FhirResponseBuilder.send(context, response);
         }
-        AttachmentInliningResponseWriter writer =
-                new AttachmentInliningResponseWriter(files, /* keepsReferences= */ false);
+        return replaceable(all, json).compose(replaced -> inliner().send(context, response, all, replaced));
+    }
+
+    /** Writes a part of a streamed response with its attachments restored. Completes when the part has been sent. */
+    Future<Void> write(StreamedResponse output, byte[] json) {
+        return replaceable(AttachmentReference.findAll(json), json)
+                .compose(replaced -> inliner().write(output, Buffer.buffer(json), replaced))
+                .compose(v -> output.write(new byte[0]));
+    }
+
+    private AttachmentInliningResponseWriter inliner() {
+        return new AttachmentInliningResponseWriter(files, /* keepsReferences= */ false);
+    }
+
+    private Future<List<AttachmentField>> replaceable(List<AttachmentField> all, byte[] json) {
         List<AttachmentField> toReplace = new ArrayList<>();
         return SequentialFutures.each(
                         all,
                         attachmentField -> isReplaced(attachmentField, json)
                                 .map(replaced -> replaced && toReplace.add(attachmentField)))
-                .compose(v -> writer.send(context, response, all, toReplace));
+                .map(toReplace);
     }
 
     private Future<Boolean> isReplaced(AttachmentField attachmentField, byte[] json) {

@@ -104,7 +104,7 @@ public final class FhirResponseBuilder {
     }
 
     /** Formats epoch milliseconds as an HTTP date. */
-    private static String date(long millis) {
+    public static String date(long millis) {
         return DateTimeFormatter.RFC_1123_DATE_TIME.format(
                 Instant.ofEpochMilli(millis).atOffset(ZoneOffset.UTC));
     }

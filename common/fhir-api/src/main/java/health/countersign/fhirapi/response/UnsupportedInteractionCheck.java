@@ -42,7 +42,8 @@ public final class UnsupportedInteractionCheck {
             return Optional.of("This operation is not supported. Supported with GET or POST:"
                     + " Patient/[id]/$everything, Observation/$lastn, [type]/[id]/$meta."
                     + " Supported with POST only: [type]/$validate, Patient/$match, Patient/$check-erased,"
-                    + " CoverageEligibilityRequest/$submit.");
+                    + " CoverageEligibilityRequest/$submit. Supported outside a Bundle, if enabled: $export,"
+                    + " Patient/$export, Group/[id]/$export.");
         }
         if (path.contains(HISTORY) && path.indexOf(HISTORY) < 2) {
             return Optional.of("Type-level and system-level history are not supported. Read [type]/[id]/_history,"

@@ -40,11 +40,16 @@ public record OrganizationDataVisibility(
                 Optional.of(self.epoch()));
     }
 
+    /** Returns a copy that causes no warnings about the organization as a whole. */
+    OrganizationDataVisibility withoutGlobalGaps() {
+        return new OrganizationDataVisibility(reads, false, false, names, epoch);
+    }
+
     /**
      * Throws a 403 error if this organization is not allowed to read the section that holds a resource type. Returning
      * an empty search result instead would wrongly suggest that no such resources exist.
      */
-    void require(String type) {
+    public void require(String type) {
         if (!reads(type)) {
             throw Problems.forbidden(
                     "This organization does not have read access to the %s section, which contains %s resources."
@@ -52,7 +57,8 @@ public record OrganizationDataVisibility(
         }
     }
 
-    boolean reads(String type) {
+    /** Returns whether this organization is allowed to read the section that holds a resource type. */
+    public boolean reads(String type) {
         return type.equals(PROVENANCE)
                 || !ResourceSectionTable.r4().supports(type)
                 || reads.test(ResourceSectionTable.r4().sectionOf(type));

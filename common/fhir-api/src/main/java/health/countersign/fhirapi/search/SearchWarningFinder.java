@@ -10,6 +10,7 @@ import health.countersign.member.access.PrivacyNotice;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.link.IdentityWarningFinder;
 import health.countersign.member.reviewer.ResubmittableProposalDetector;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
@@ -35,7 +36,8 @@ import java.util.stream.Stream;
  * Finds the reasons why a response may be incomplete: pending changes, unreadable content, and sections that this
  * organization is not allowed to read.
  */
-record SearchWarningFinder(SqlSession session, ResourceAccessPolicy access, OrganizationDataVisibility visibility) {
+public record SearchWarningFinder(
+        SqlSession session, ResourceAccessPolicy access, OrganizationDataVisibility visibility) {
     private static final String PATIENT = "Patient";
     /**
      * The maximum number of changes to examine for one search across all patients. They are examined to decide whether
@@ -164,6 +166,41 @@ record SearchWarningFinder(SqlSession session, ResourceAccessPolicy access, Orga
         }
         collectIdentity(collector, cards);
         return collector.toWarnings(visibility);
+    }
+
+    /** Returns the warnings that apply to all cards of a bulk export of the given types. */
+    public List<SearchWarning> ofExportedTypes(List<String> types) {
+        SearchWarningCollector collector = new SearchWarningCollector(access);
+        types.stream()
+                .map(ResourceSectionTable.r4()::sectionOf)
+                .filter(visibility.reads().negate())
+                .forEach(collector::addClosed);
+        return collector.toWarnings(visibility);
+    }
+
+    /** Returns the warnings for one card of a bulk export, without those of {@link #ofExportedTypes}. */
+    public List<SearchWarning> ofExportedCard(CardId card, List<String> types) {
+        SearchWarningCollector collector = new SearchWarningCollector(access);
+        types.stream()
+                .filter(type -> !card.isDirectory() || DirectoryContentPolicy.allowsType(type))
+                .map(type -> ResourceSectionTable.r4().sectionOf(card, type))
+                .distinct()
+                .forEach(section -> collectForCards(
+                        collector,
+                        Set.of(card),
+                        section,
+                        change -> types.stream().anyMatch(change::mayHaveType)));
+        if (!card.isDirectory()) {
+            collectIdentity(collector, Set.of(card));
+        }
+        return collector.toWarnings(visibility.withoutGlobalGaps());
+    }
+
+    /** Returns the warnings about patients whom a list may lack, because their Patient is pending or unreadable. */
+    public List<SearchWarning> ofUnlistedPatients() {
+        SearchWarningCollector collector = new SearchWarningCollector(access);
+        collectForAllCards(collector, PATIENT, patient -> true);
+        return collector.toWarnings(visibility.withoutGlobalGaps());
     }
 
     private void collectForCards(SearchWarningCollector collector, Collection<CardId> cards, String type) {

@@ -34,7 +34,14 @@ public record AttachmentInliningResponseWriter(AttachmentFileService files, bool
         boolean complete = inlineCount(all) == inlineCount(replaced);
         StreamedResponse output =
                 new StreamedResponse(context, complete ? response : response.with("warning", MISSING));
-        Buffer json = response.body();
+        return output.end(write(output, response.body(), replaced));
+    }
+
+    /**
+     * Adds JSON to a response, and rewrites the given file references in it. The text after the last reference stays
+     * buffered until the response's next write.
+     */
+    public Future<Void> write(StreamedResponse output, Buffer json, List<AttachmentField> replaced) {
         Future<Void> sent = Future.succeededFuture();
         int copied = 0;
         for (AttachmentField attachmentField : replaced) {
@@ -45,7 +52,7 @@ public record AttachmentInliningResponseWriter(AttachmentFileService files, bool
             copied = resumeAt(attachmentField);
         }
         Buffer rest = json.slice(copied, json.length());
-        return output.end(sent.onSuccess(v -> output.add(rest)));
+        return sent.onSuccess(v -> output.add(rest));
     }
 
     /**

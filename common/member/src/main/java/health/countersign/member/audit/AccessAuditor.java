@@ -8,12 +8,14 @@ import health.countersign.platform.http.TransientFailure;
 import health.countersign.store.audit.AuditActor;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
+import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +66,7 @@ public final class AccessAuditor {
      */
     public Future<Void> record(Caller caller, Collection<CardId> cards, String what, Optional<String> reason) {
         long now = clock.millis();
-        String truncated = what.length() > MAX_WHAT_LENGTH ? what.substring(0, MAX_WHAT_LENGTH) : what;
+        String truncated = truncate(what);
         List<CardId> patients =
                 cards.stream().filter(card -> !card.isDirectory()).toList();
         List<AccessEvent> events = (patients.isEmpty() ? List.of(AuditLogTable.NO_PATIENT) : patients)
@@ -74,6 +76,23 @@ public final class AccessAuditor {
         return reason.filter(AccessAuditor::isEmergency).isPresent() && pending < MAX_PENDING
                 ? recordEmergency(events)
                 : write(events);
+    }
+
+    /**
+     * Records that a caller reads data of the cards that a function selects. The function runs in the transaction that
+     * writes the audit entries, so it can mark cards as recorded. An emergency purpose gets no special treatment.
+     */
+    public Future<Void> recordSelected(
+            Caller caller, Function<SqlSession, List<CardId>> selector, String what, Optional<String> reason) {
+        long now = clock.millis();
+        return store.update(session -> new AuditLogTable(session)
+                .add(selector.apply(session).stream()
+                        .map(card -> entry(now, caller, card, truncate(what), reason))
+                        .toList()));
+    }
+
+    private static String truncate(String what) {
+        return what.length() > MAX_WHAT_LENGTH ? what.substring(0, MAX_WHAT_LENGTH) : what;
     }
 
     /** Returns the auditor for the writes of one request. */

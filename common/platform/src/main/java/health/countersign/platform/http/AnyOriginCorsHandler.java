@@ -22,7 +22,7 @@ public final class AnyOriginCorsHandler implements Handler<RoutingContext> {
         }
         context.response()
                 .setStatusCode(204)
-                .putHeader("access-control-allow-methods", "GET, PATCH, POST, PUT")
+                .putHeader("access-control-allow-methods", "DELETE, GET, PATCH, POST, PUT")
                 .putHeader(
                         "access-control-allow-headers",
                         "accept, authorization, content-type, if-match, if-none-exist, if-none-match, prefer,"
