@@ -55,14 +55,19 @@ record FhirOperationsApi(
 
     private void read(RoutingContext context) {
         requests.caller(context);
+        parameters(store, context)
+                .compose(parameters -> reads.respond(context, parameters))
+                .onFailure(context::fail);
+    }
+
+    /** Returns the parameters of an operation, from the URL and from the body. */
+    static Future<List<Map.Entry<String, String>>> parameters(StoreExecutor store, RoutingContext context) {
         List<Map.Entry<String, String>> query = FhirCallerAndParameterParser.parameters(context);
         boolean plain =
                 FhirCallerAndParameterParser.isForm(context) || context.body().length() <= 0;
         Supplier<byte[]> body = plain ? () -> new byte[0] : FhirCallerAndParameterParser.body(context);
-        store.compute(() -> Stream.concat(query.stream(), values(parameters(body.get())).stream())
-                        .toList())
-                .compose(parameters -> reads.respond(context, parameters))
-                .onFailure(context::fail);
+        return store.compute(() -> Stream.concat(query.stream(), values(parameters(body.get())).stream())
+                .toList());
     }
 
     /**

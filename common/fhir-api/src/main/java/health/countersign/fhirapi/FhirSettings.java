@@ -13,11 +13,15 @@ import java.util.Optional;
  * @param writeTimeout how long a write request waits for the outcome of its change, unless the client specifies a
  *     different time
  * @param validation how thoroughly written resources are validated
+ * @param bulkExport whether clients with a {@code system/} scope can export all records, and Groups can be stored
+ * @param usCore whether the CapabilityStatement declares that the stored data conforms to US Core
  */
 public record FhirSettings(
         Optional<URI> publicUrl,
         @Default("8s") Duration writeTimeout,
-        @Default("structure") ResourceValidationLevel validation) {
+        @Default("structure") ResourceValidationLevel validation,
+        @Default("false") boolean bulkExport,
+        @Default("false") boolean usCore) {
     /** The maximum time that a write request can wait for the outcome of its change. */
     static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
