@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * Builds the server's CapabilityStatement. The resource types and search parameters come from the same tables that the
  * request handlers use.
  */
-record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel validation) {
+record CapabilityStatementBuilder(LocalMember self, FhirSettings settings) {
     private static final List<String> READ_INTERACTIONS = List.of("read", "vread", "history-instance", "search-type");
 
     private static final List<String> WRITE_INTERACTIONS = List.of("create", "update", "patch");
@@ -54,9 +54,10 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
     private static final String OAUTH_URIS = "http://fhir-registry.smarthealthit.org/StructureDefinition/oauth-uris";
 
     /** The date on which the supported resource types or search parameters last changed. */
-    private static final String DATE = "2026-12-28";
+    private static final String DATE = "2026-12-29";
 
     private static final String OPERATIONS = "http://hl7.org/fhir/OperationDefinition/";
+    private static final String BULK_DATA = "http://hl7.org/fhir/uv/bulkdata/";
 
     /**
      * The parameters that control a search's result, such as {@code _count}. Each name maps to the parameter's FHIR
@@ -104,7 +105,7 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
         statement.putArray("format").add("json").add("application/fhir+json");
         statement.putArray("patchFormat").add("application/json-patch+json").add("application/fhir+json");
         ObjectNode rest = statement.putArray("rest").addObject().put("mode", "server");
-        String checked = validation == ResourceValidationLevel.BASE
+        String checked = settings.validation() == ResourceValidationLevel.BASE
                 ? "On write, resources are validated against the complete FHIR base definitions."
                 : "On write, resources are validated for FHIR structure only.";
         rest.put("documentation", checked + " Searches support chained parameters and reverse chaining (_has).");
@@ -127,7 +128,40 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
                 resources.addObject().put("type", BinaryLookup.TYPE).putArray("interaction");
         Stream.of("read", "create")
                 .forEach(code -> binaryInteractions.addObject().put("code", code));
+        declareGuides(statement, rest);
         return statement;
+    }
+
+    /** Declares the implementation guides that the settings turn on. */
+    private void declareGuides(ObjectNode statement, ObjectNode rest) {
+        if (settings.usCore()) {
+            statement.withArrayProperty("instantiates").add(UsCoreProfiles.SERVER);
+        }
+        if (settings.bulkExport()) {
+            statement.withArrayProperty("instantiates").add(BULK_DATA + "CapabilityStatement/bulk-data");
+            exportOperation(rest.withArrayProperty("operation"), "export");
+            rest.withArrayProperty("resource").add(group());
+        }
+    }
+
+    private static ObjectNode group() {
+        ObjectNode resource = JsonNodeFactory.instance
+                .objectNode()
+                .put("type", "Group")
+                .put("documentation", "This organization's own lists of patients. A search omits their members.");
+        ArrayNode interactions = resource.putArray("interaction");
+        Stream.of("read", "search-type", "create", "update", "delete")
+                .forEach(code -> interactions.addObject().put("code", code));
+        resource.put("updateCreate", true);
+        ArrayNode parameters = resource.putArray("searchParam");
+        parameter(parameters, "_id", SearchParamType.TOKEN);
+        parameter(parameters, "identifier", SearchParamType.TOKEN);
+        exportOperation(resource.putArray("operation"), "group-export");
+        return resource;
+    }
+
+    private static void exportOperation(ArrayNode operations, String definition) {
+        operations.addObject().put("name", "export").put("definition", BULK_DATA + "OperationDefinition/" + definition);
     }
 
     private static ObjectNode auditEvent() {
@@ -191,6 +225,11 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
 
     private ObjectNode resource(String type, List<String> interactions) {
         ObjectNode resource = JsonNodeFactory.instance.objectNode().put("type", type);
+        if (settings.usCore()) {
+            UsCoreProfiles.of(type)
+                    .forEach(url ->
+                            resource.withArrayProperty("supportedProfile").add(url));
+        }
         ArrayNode codes = resource.putArray("interaction");
         interactions.forEach(code -> codes.addObject().put("code", code));
         resource.put("versioning", "versioned").put("readHistory", true);
@@ -211,6 +250,9 @@ record CapabilityStatementBuilder(LocalMember self, ResourceValidationLevel vali
         if (type.equals("Patient")) {
             operation(operations, type, "everything");
             operation(operations, type, "match");
+            if (settings.bulkExport()) {
+                exportOperation(operations, "patient-export");
+            }
         } else if (type.equals("Observation")) {
             operation(operations, type, "lastn");
         } else if (type.equals("CoverageEligibilityRequest")) {

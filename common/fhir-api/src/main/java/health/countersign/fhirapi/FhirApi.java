@@ -2,6 +2,7 @@ package health.countersign.fhirapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.ResourceSubsetter;
+import health.countersign.fhirapi.bulk.ExportService;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.PageRequest;
 import health.countersign.fhirapi.write.ChangeOutcomeLookup;
@@ -82,6 +83,9 @@ public final class FhirApi {
         AttachmentExtractor attachments = new AttachmentExtractor(store, member.files(), uploads);
         new AsyncWriteStatusApi(store, requests, writer, auditor).mount(router);
         new AuditEventApi(store, requests, auditor).mount(router);
+        new BulkExportApi(member.self(), store, requests, new ExportService(store, auditor, member.clock()))
+                .mount(router);
+        new GroupApi(store, requests, auditor).mount(router);
         new FhirOperationsApi(store, requests, read, validation).mount(router);
         // Rejects unsupported interactions. This route must come after the routes of supported $operations, and before
         // the generic routes for types and ids. Otherwise the generic routes would mistake the name of an unsupported
@@ -93,8 +97,8 @@ public final class FhirApi {
     }
 
     private void metadata(RoutingContext context, Optional<SmartConfiguration> smart) {
-        ObjectNode statement = new CapabilityStatementBuilder(member.self(), settings.validation())
-                .statement(requests.baseUrl(context), smart);
+        ObjectNode statement =
+                new CapabilityStatementBuilder(member.self(), settings).statement(requests.baseUrl(context), smart);
         ResourceSubsetter subset = PageRequest.subset(context.queryParams().entries());
         String json = statement.toString();
         byte[] body = subset.subset("CapabilityStatement", json).orElse(json).getBytes(StandardCharsets.UTF_8);

@@ -7,9 +7,11 @@ import health.countersign.fhir.StructureValidator;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.auth.SmartSettings;
+import health.countersign.platform.settings.Settings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CapabilityStatementBuilderTest {
     @TempDir
     private Path directory;
+
+    private Map<String, Object> settings = Map.of();
 
     @ParameterizedTest
     @ValueSource(strings = {"hospital-a", "billing-office", "insurer"})
@@ -77,6 +81,23 @@ class CapabilityStatementBuilderTest {
                 .isFalse();
     }
 
+    @Test
+    void declaresNoImplementationGuideByDefault() throws Exception {
+        assertThat(statement("hospital-a").toString()).doesNotContain("instantiates", "supportedProfile");
+    }
+
+    @Test
+    void declaresUsCoreIfConfigured() throws Exception {
+        settings = Map.of("us-core", true);
+        JsonNode statement = statement("hospital-a");
+
+        assertThat(statement.at("/instantiates/0").asText()).endsWith("/CapabilityStatement/us-core-server");
+        assertThat(statement.findValues("supportedProfile").stream().flatMap(JsonNode::valueStream))
+                .extracting(JsonNode::asText)
+                .contains("http://hl7.org/fhir/us/core/StructureDefinition/us-core-patient|6.1.0")
+                .hasSize(49);
+    }
+
     private JsonNode statement(String organization) throws Exception {
         SmartSettings login = new SmartSettings(
                 URI.create("https://login.example.org/token"),
@@ -94,7 +115,7 @@ class CapabilityStatementBuilderTest {
     private JsonNode statement(String organization, Optional<SmartConfiguration> smart) throws Exception {
         try (InMemoryConsortium consortium = new InMemoryConsortium(directory)) {
             CapabilityStatementBuilder capabilities = new CapabilityStatementBuilder(
-                    consortium.member(organization).self(), ResourceValidationLevel.STRUCTURE);
+                    consortium.member(organization).self(), Settings.of(FhirSettings.class, settings));
             return capabilities.statement("https://records.example.org/fhir", smart);
         }
     }
