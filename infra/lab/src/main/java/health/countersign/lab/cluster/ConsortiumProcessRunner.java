@@ -115,6 +115,9 @@ public final class ConsortiumProcessRunner implements AutoCloseable {
                 + (address.replica() == 0 ? "" : "-" + (address.replica() + 1));
         Map<String, String> overlay = new HashMap<>(environment.apply(name));
         overlay.putAll(overlay(organization, kind, address));
+        if (kind == ProgramKind.SERVICE) {
+            overlay.put("COUNTERSIGN_FHIR_BULK_EXPORT", "true");
+        }
         ProgramProcess process = ProgramProcess.start(
                 LabProgramKind.valueOf(program.toUpperCase(Locale.ROOT)),
                 new Program(name, organization.settings(kind), address.management(), overlay),

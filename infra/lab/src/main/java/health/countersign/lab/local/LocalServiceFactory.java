@@ -76,14 +76,14 @@ final class LocalServiceFactory {
     /**
      * Returns the settings of an organization's service. The settings trade durability for speed: data in the SQLite
      * database survives a process crash, but may not survive a power failure. The embedded Kafka broker gives the same
-     * guarantee.
+     * guarantee. Bulk export is on, so that it can be tried without further setup.
      */
     MemberSettings memberSettings(OrganizationSettingsWriter organization) throws IOException {
         return settings(
                 MemberSettings.class,
                 organization,
                 ProgramKind.SERVICE,
-                Map.of("COUNTERSIGN_STORE_SQLITE_DURABILITY", "process"));
+                Map.of("COUNTERSIGN_STORE_SQLITE_DURABILITY", "process", "COUNTERSIGN_FHIR_BULK_EXPORT", "true"));
     }
 
     /** Returns the validator's settings. They place the validator's local state outside the organizations' folders. */
