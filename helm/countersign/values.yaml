@@ -52,7 +52,7 @@ member:
   tlsSecret: ""
   rules: {}
   # FHIR API settings. If publicUrl is empty, the base URL is /fhir on 'host', with https if ingress.tlsSecret is set.
-  fhir: {publicUrl: "", writeTimeout: 8s, validation: structure}
+  fhir: {publicUrl: "", writeTimeout: 8s, validation: structure, bulkExport: false, usCore: false}
   # Addresses and credentials for calls to other organizations' services, for example to fetch the citations for a
   # claim or to list who read a patient's record there.
   outbound: {}

@@ -8,7 +8,7 @@ organizations:
     tlsSecret: clinic-tls
     host: clinic.example
     rules: {cents: "0.05", encounter-slack: P1D}
-    fhir: {publicUrl: "https://records.clinic.example/r4", writeTimeout: 5s, validation: base}
+    fhir: {publicUrl: "https://records.clinic.example/r4", writeTimeout: 5s, validation: base, bulkExport: true, usCore: true}
     outbound:
       services: {insurer: "https://records.insurer.example", hospital: "https://records.hospital.example"}
       audience: valley

@@ -132,6 +132,12 @@ fhir:
   {{- end }}
   write-timeout: {{ .fhir.writeTimeout }}
   validation: {{ .fhir.validation }}
+  {{- if .fhir.bulkExport }}
+  bulk-export: true
+  {{- end }}
+  {{- if .fhir.usCore }}
+  us-core: true
+  {{- end }}
 store:
   {{- with .newRecord }}
   new-record: {{ . | quote }}
