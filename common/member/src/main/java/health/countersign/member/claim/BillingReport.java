@@ -17,6 +17,7 @@ import health.countersign.fhir.value.Identifier;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.view.PatientNameReader;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -31,7 +32,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -206,7 +206,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("card", card.value())
-                .put("patient", patientName(card))
+                .put("patient", new PatientNameReader(access).of(card))
                 .put("number", resource.at("/identifier/0/value").asText())
                 .put(
                         "author",
@@ -226,19 +226,6 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                         .of(card).stream()
                                 .map(ErasureTable.LatestErasure::section)
                                 .anyMatch(section -> section == Section.BILLING || section == Section.INSURANCE);
-    }
-
-    private String patientName(CardId card) {
-        ResourceRepository resources = new ResourceRepository(access.session());
-        return resources.ofCard(card, "Patient").stream()
-                .filter(access::allows)
-                .flatMap(patient -> resources.tree(patient).path("name").valueStream())
-                .min(Comparator.comparing(name -> name.path("use").asText().matches("old|maiden|nickname")))
-                .map(name -> name.path("text")
-                        .asText((name.at("/given/0").asText() + " "
-                                        + name.path("family").asText())
-                                .strip()))
-                .orElse("");
     }
 
     /** Returns the day as it was recorded. Without a full date, returns the day on which the entry arrived. */

@@ -12,6 +12,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ProposalState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -156,6 +157,18 @@ public record EntryTable(SqlSession session) {
                 id,
                 type,
                 author.value());
+    }
+
+    /** Returns whether an author has committed a version of an entry that was appended to Kafka after a given time. */
+    public boolean isCommittedAfter(CardId card, String type, String id, OrganizationId author, Instant time) {
+        return session.exists(
+                "SELECT 1 FROM entries e JOIN proposals p ON p.ord = e.ord WHERE e.card = ? AND e.id = ?"
+                        + " AND e.type = ? AND p.author = ? AND p.state = 'committed' AND p.appended > ? LIMIT 1",
+                card.value(),
+                id,
+                type,
+                author.value(),
+                time.toEpochMilli());
     }
 
     /** Returns whether any change ever wrote an entry with this type and id, regardless of its outcome. */

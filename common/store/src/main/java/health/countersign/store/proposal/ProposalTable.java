@@ -104,6 +104,22 @@ public record ProposalTable(SqlSession session) {
                 before.toEpochMilli());
     }
 
+    /**
+     * Returns an author's rejected and expired changes that have not been resubmitted, newest first.
+     *
+     * @param before only proposals with a lower sequence number are returned
+     */
+    public List<ChangeId> failed(OrganizationId author, long before, int limit) {
+        // The expressions with "+ 0" make the database use the index of failed proposals instead of the primary key.
+        return session.list(
+                "SELECT change_id FROM proposals WHERE state IN ('expired', 'rejected') AND author = ?"
+                        + " AND replaced_by IS NULL AND ord + 0 < ? ORDER BY ord + 0 DESC LIMIT ?",
+                row -> new ChangeId(row.getString(1)),
+                author.value(),
+                before,
+                limit);
+    }
+
     /** Returns the pending and endorsed proposals, in arrival order. */
     public List<StoredProposal.Summary> undecided() {
         return undecided(Instant.ofEpochMilli(Long.MAX_VALUE));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
+import health.countersign.gateway.http.GatewayAddressFile;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.operations.WallClock;
 import java.io.IOException;
@@ -101,6 +102,12 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
                 .put("issuer", LocalKeyTokenIssuer.ISSUER)
                 .put("jwks", files.issuerKeys().toString());
         return gateway;
+    }
+
+    /** Returns the environment with which the organization's service finds a gateway on the same machine. */
+    public Map<String, String> serviceEnvironment() {
+        Path file = new GatewayAddressFile(folder().resolve("gateway")).file();
+        return Map.of("COUNTERSIGN_AUTH_GATEWAY_ADDRESS_FILE", file.toString());
     }
 
     private ObjectNode tree(URI service, Role role, String audience, String issuer, String key) throws IOException {

@@ -24,7 +24,8 @@ public record GatewayAddressFile(Path journalDirectory) {
         return URI.create(Files.readString(file()).strip());
     }
 
-    private Path file() {
+    /** Returns the absolute path of the file. */
+    public Path file() {
         return journalDirectory.resolve("address").toAbsolutePath();
     }
 }

@@ -1,0 +1,112 @@
+package health.countersign.restapi;
+
+import health.countersign.platform.auth.GatewayLocation;
+import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.ProblemException;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Client for the HTTP API of the organization's own gateway. It has no credentials and follows no redirects. */
+public final class GatewayClient {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayClient.class);
+    private static final long CONNECT_MILLIS = 5_000;
+    private static final long IDLE_MILLIS = 60_000;
+    private static final List<String> RESPONSE_HEADERS =
+            List.of("content-type", "link", "retry-after", "x-committed-changes");
+
+    private final Vertx vertx;
+    private final GatewayLocation location;
+    private HttpClient client;
+
+    /** Creates a client, which must be used on one event loop. It is closed together with its verticle. */
+    public GatewayClient(Vertx vertx, GatewayLocation location) {
+        this.vertx = vertx;
+        this.location = location;
+    }
+
+    /**
+     * Sends a request once, and returns the gateway's response. Fails with a {@link ProblemException} if the
+     * organization has no gateway, or if the gateway cannot be reached or does not accept the token.
+     */
+    Future<ApiResponse> send(HttpMethod method, String path, MultiMap headers, Buffer body) {
+        return address()
+                .compose(address -> client().request(new RequestOptions()
+                        .setMethod(method)
+                        .setAbsoluteURI(address.replaceFirst("/+$", "") + path)
+                        .setHeaders(headers)
+                        .setConnectTimeout(CONNECT_MILLIS)
+                        .setIdleTimeout(IDLE_MILLIS)))
+                .compose(request -> request.send(body).compose(GatewayClient::read))
+                .recover(failure ->
+                        Future.failedFuture(failure instanceof ProblemException ? failure : unavailable(failure)));
+    }
+
+    private HttpClient client() {
+        if (client == null) {
+            client = vertx.createHttpClient();
+        }
+        return client;
+    }
+
+    private Future<String> address() {
+        return location.url()
+                .map(url -> Future.succeededFuture(url.toString()))
+                .or(() -> location.addressFile().map(this::readAddress))
+                .orElseGet(() -> notConfigured("Set 'auth.gateway.url' in the settings of this service."));
+    }
+
+    /** Reads the file for each request, because the gateway may get another port each time it starts. */
+    private Future<String> readAddress(Path file) {
+        String name = file.toAbsolutePath().toString();
+        return vertx.fileSystem()
+                .exists(name)
+                .compose(exists -> exists
+                        ? vertx.fileSystem()
+                                .readFile(name)
+                                .map(text -> text.toString().strip())
+                        : notConfigured("No gateway has been started for this organization."));
+    }
+
+    private static Future<ApiResponse> read(HttpClientResponse response) {
+        // A client would take a forwarded 401 for the end of its session.
+        if (response.statusCode() == 401) {
+            return Future.failedFuture(new ProblemException(
+                    502,
+                    "gateway-token-refused",
+                    "Gateway refused the token",
+                    "The gateway does not accept a token that this service accepts. Give both programs the same"
+                            + " 'auth.audience' and 'auth.issuers'."));
+        }
+        Map<String, String> headers = RESPONSE_HEADERS.stream()
+                .filter(response.headers()::contains)
+                .collect(Collectors.toMap(name -> name, response::getHeader));
+        return response.body().map(body -> new ApiResponse(response.statusCode(), headers, body));
+    }
+
+    private static Future<String> notConfigured(String detail) {
+        return Future.failedFuture(new ProblemException(404, "gateway-not-configured", "No gateway", detail));
+    }
+
+    private static ProblemException unavailable(Throwable failure) {
+        LOG.atWarn().addKeyValue("failure", failure.toString()).log("failed to forward a request to the gateway");
+        return new ProblemException(
+                        502,
+                        "gateway-unavailable",
+                        "Gateway unavailable",
+                        "The gateway did not respond. If the request was to resend or erase a message, check the"
+                                + " message's state before you repeat it.")
+                .asRetryable();
+    }
+}

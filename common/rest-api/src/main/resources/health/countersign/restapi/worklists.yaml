@@ -1,0 +1,60 @@
+FailedChanges:
+  description: A page of the organization's rejected and expired changes, newest first.
+  type: object
+  required: [changes]
+  properties:
+    next: {type: string, description: The value of `after` for the next page.}
+    changes:
+      type: array
+      items:
+        allOf: [$ref: "#/components/schemas/Report"]
+        type: object
+        required: [patient]
+        properties:
+          patient: {type: string, description: The patient's name. It is empty if the card has no readable name.}
+
+GatewayMessage:
+  description: The status of a message in the gateway's journal. An erased message has only the required fields.
+  type: object
+  required: [id, place, format, state, received, changed, tries, erased]
+  properties:
+    id: {type: string}
+    place: {type: integer, description: The message's position in the journal.}
+    format: {type: string, description: "The name of an endpoint or feed, or `x12`, `x12-payer` or `cda`."}
+    state: {type: string, enum: [queued, waiting, refused, rejected, delivered, discarded]}
+    received: {type: string, format: date-time}
+    changed: {type: string, format: date-time}
+    tries: {type: integer, description: The number of delivery attempts.}
+    erased: {type: boolean}
+    type: {type: string, example: ORU^R01}
+    numbers: {type: array, items: {type: string}, description: The control ids or claim numbers.}
+    patients: {type: array, items: {type: string}, description: The keys by which the gateway orders a patient's messages.}
+    reason: {type: string, description: Why the message waits or was not delivered.}
+    entries: {type: array, items: {type: string}, description: The resource versions that the message wrote.}
+    warnings: {type: array, items: {type: string}}
+    heldBackBy: {type: string, description: The id of an earlier message that blocks this one.}
+    withheld: {type: string, description: Present if patient data is omitted because the read could not be audited.}
+    history:
+      type: array
+      items:
+        type: object
+        properties:
+          at: {type: string, format: date-time}
+          action: {type: string}
+          by: {type: string}
+
+GatewayMessagePatients:
+  description: The patients that a message is about.
+  type: object
+  required: [identifiers, patients]
+  properties:
+    identifiers: {type: array, items: {type: string}, description: "The message's patient identifiers, as `system|value`."}
+    patients: {type: array, items: {type: string}, description: The ids of the Patients that an X12 message matches.}
+
+GatewayMessages:
+  description: A page of up to 100 messages, oldest first.
+  type: object
+  required: [messages]
+  properties:
+    total: {type: integer, description: The number of messages on all pages. Earlier gateway releases omit it.}
+    messages: {type: array, items: {$ref: "#/components/schemas/GatewayMessage"}}
