@@ -113,6 +113,11 @@ public final class RestClient implements AutoCloseable {
         });
     }
 
+    /** Sends a DELETE request. */
+    public Future<Response> delete(String path) {
+        return send(HttpMethod.DELETE, path, HttpRequest::send);
+    }
+
     private Future<Response> send(
             HttpMethod method, String path, Function<HttpRequest<Buffer>, Future<HttpResponse<Buffer>>> how) {
         return Future.succeededFuture()

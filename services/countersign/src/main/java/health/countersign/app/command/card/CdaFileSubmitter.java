@@ -8,7 +8,6 @@ import health.countersign.app.console.ExitCode;
 import health.countersign.app.records.FileFormat;
 import health.countersign.app.records.FileFormatDetector;
 import health.countersign.client.Response;
-import health.countersign.client.Retry;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -19,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,8 +27,6 @@ import java.util.stream.Stream;
  * @param newRegistration whether the documents may contain data that was erased earlier
  */
 record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout, boolean newRegistration) {
-    private static final Set<String> PENDING_STATES = Set.of("queued", "waiting");
-
     /** Returns whether the file's root element is {@code ClinicalDocument}. */
     static boolean isCda(Path file) {
         try {
@@ -63,7 +59,7 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout,
         }
         JsonObject report = reply.json();
         printMapping(report);
-        JsonObject status = timeout.isZero() ? report : awaitDelivery(gateway, report.getString("message"));
+        JsonObject status = timeout.isZero() ? report : gateway.awaitDelivery(report.getString("message"), timeout);
         Stream.of(report, status)
                 .flatMap(source -> source.getJsonArray("warnings", new JsonArray()).stream())
                 .distinct()
@@ -74,7 +70,7 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout,
                 .filter(reason -> !reason.isEmpty())
                 .ifPresent(reason -> print("reason", reason));
         Optional.ofNullable(status.getString("heldBackBy")).ifPresent(earlier -> print("waits for", earlier));
-        if (PENDING_STATES.contains(state)) {
+        if (GatewayConnection.isPending(status)) {
             return timeout.isZero() ? ExitCode.OK : ExitCode.NOT_YET;
         }
         return state.equals("delivered") ? ExitCode.OK : ExitCode.NO;
@@ -91,20 +87,6 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout,
                             .formatted(
                                     entry.getString("kind"), entry.getString("location"), entry.getString("reason")));
         }
-    }
-
-    /** Polls the status of a message until it is final or the timeout expires, and returns the last status. */
-    private JsonObject awaitDelivery(GatewayConnection gateway, String message) {
-        Response status = gateway.send((vertx, client) ->
-                new Retry(vertx, timeout).send(() -> client.get("/v1/messages/" + message), CdaFileSubmitter::pause));
-        return CallerOptions.requireSuccess(status).json();
-    }
-
-    /** Polls at most once a second, because the gateway records each read of a message in the audit log. */
-    private static Optional<Duration> pause(Response status) {
-        return status.isSuccess() && PENDING_STATES.contains(status.json().getString("state"))
-                ? Optional.of(Duration.ofSeconds(1))
-                : status.pause();
     }
 
     private void print(String label, String value) {

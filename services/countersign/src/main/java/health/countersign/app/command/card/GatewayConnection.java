@@ -4,20 +4,25 @@ import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
+import health.countersign.client.Retry;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.http.GatewayAddressFile;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/** The address of the gateway to which a command sends files, and the source of its access tokens. */
-record GatewayConnection(URI address, Supplier<String> token) {
+/** The address of the gateway that a command calls, and the source of its access tokens. */
+public record GatewayConnection(URI address, Supplier<String> token) {
     private static final long MAX_FILE_BYTES = 10_000_000;
 
     /**
@@ -25,7 +30,7 @@ record GatewayConnection(URI address, Supplier<String> token) {
      *
      * @param content names the content of the files in error messages, such as {@code X12 claims}
      */
-    static GatewayConnection of(CallerOptions caller, Supplier<OrganizationId> organization, String content) {
+    public static GatewayConnection of(CallerOptions caller, Supplier<OrganizationId> organization, String content) {
         return new GatewayConnection(
                 caller.url().orElseGet(() -> localAddress(caller, organization.get(), content)),
                 caller.tokenFor(organization));
@@ -48,7 +53,7 @@ record GatewayConnection(URI address, Supplier<String> token) {
      *
      * @param remedy tells the user what to do if the file is too large
      */
-    static Buffer read(Path file, String remedy) {
+    public static Buffer read(Path file, String remedy) {
         try {
             if (Files.size(file) > MAX_FILE_BYTES) {
                 throw CommandFailure.usage(file + " exceeds the limit of 10 MB; " + remedy);
@@ -60,7 +65,24 @@ record GatewayConnection(URI address, Supplier<String> token) {
     }
 
     /** Sends a request and returns the response, whatever its status. */
-    Response send(BiFunction<Vertx, RestClient, Future<Response>> request) {
+    public Response send(BiFunction<Vertx, RestClient, Future<Response>> request) {
         return CallerOptions.send(address, vertx -> request.apply(vertx, CallerOptions.client(vertx, address, token)));
+    }
+
+    /** Polls the status of a message until it is final or the timeout expires, and returns the last status. */
+    public JsonObject awaitDelivery(String message, Duration timeout) {
+        Response status = send((vertx, client) ->
+                new Retry(vertx, timeout).send(() -> client.get("/v1/messages/" + message), GatewayConnection::pause));
+        return CallerOptions.requireSuccess(status).json();
+    }
+
+    /** Returns whether the gateway still tries to deliver the message with this status. */
+    public static boolean isPending(JsonObject status) {
+        return Set.of("queued", "waiting").contains(status.getString("state"));
+    }
+
+    /** Polls at most once a second, because the gateway records each read of a message in the audit log. */
+    private static Optional<Duration> pause(Response status) {
+        return status.isSuccess() && isPending(status.json()) ? Optional.of(Duration.ofSeconds(1)) : status.pause();
     }
 }

@@ -38,8 +38,13 @@ final class ScriptedServer implements AutoCloseable {
 
     /** Runs {@code countersign submit} against this server. */
     CommandResult submit(Object... arguments) {
+        return run("submit", arguments);
+    }
+
+    /** Runs a command, such as {@code messages list}, against this server. */
+    CommandResult run(String command, Object... arguments) {
         return CommandResult.run(Stream.concat(
-                        Stream.of("submit", "--url", "http://127.0.0.1:" + port, "--token", "test"),
+                        Stream.of((command + " --url http://127.0.0.1:" + port + " --token test").split(" ")),
                         Stream.of(arguments).map(Object::toString))
                 .toArray(String[]::new));
     }

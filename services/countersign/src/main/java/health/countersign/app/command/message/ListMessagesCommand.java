@@ -1,0 +1,96 @@
+package health.countersign.app.command.message;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import health.countersign.app.command.option.ConsortiumStatusFormatter;
+import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
+import health.countersign.client.Response;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code countersign messages list}: prints the messages of a gateway, oldest first. */
+@Command(
+        name = "list",
+        description = {
+            "Lists the waiting, refused and rejected messages with their reasons, oldest first.",
+            "With --url, give the address of the gateway."
+        },
+        footer = {
+            "  countersign messages list",
+            "  countersign messages list --as billing-office --state refused",
+            "  countersign messages list --number 'https://hospital.example/mrn|4711'"
+        },
+        exitCodeList = {
+            "0:Success.",
+            "1:The gateway rejected the request.",
+            "2:Invalid usage.",
+            "3:Cannot reach the gateway."
+        })
+final class ListMessagesCommand extends MessageCommandBase {
+    @Option(
+            names = "--state",
+            paramLabel = "STATES",
+            description = "List these states instead, separated by commas: queued, waiting, refused, rejected,"
+                    + " delivered, discarded.")
+    private String states;
+
+    @Option(
+            names = "--number",
+            paramLabel = "NUMBER",
+            description = "List the messages in any state that have this control ID, claim number or patient"
+                    + " identifier (SYSTEM|VALUE).")
+    private String number;
+
+    @Override
+    protected int run(Console console) {
+        String filter = filter();
+        long listed = 0;
+        long after = 0;
+        Response page;
+        do {
+            String path = PATH + "?after=" + after + filter;
+            page = call(api -> api.get(path));
+            for (JsonObject message :
+                    ConsortiumStatusFormatter.objects(page.json().getJsonArray("messages"))) {
+                printSummary(console, message);
+                after = message.getLong("place");
+                listed++;
+            }
+        } while (page.header("link").isPresent());
+        console.line("messages: %,d".formatted(listed));
+        return ExitCode.OK;
+    }
+
+    private String filter() {
+        if (states != null && number != null) {
+            throw CommandFailure.usage("use either --state or --number, not both");
+        }
+        if (number != null) {
+            return "&number=" + URLEncoder.encode(number, UTF_8);
+        }
+        return states == null ? "" : "&state=" + URLEncoder.encode(states, UTF_8);
+    }
+
+    private static void printSummary(Console console, JsonObject message) {
+        console.line("%s  %-9s  %s  %s  %s"
+                .formatted(
+                        message.getString("id"),
+                        message.getString("state"),
+                        message.getString("received"),
+                        message.getString("type", message.getString("format")),
+                        ConsortiumStatusFormatter.names(message.getJsonArray("numbers", new JsonArray())))
+                .strip());
+        String reason = message.getString("reason", message.getString("withheld", ""));
+        if (!reason.isEmpty()) {
+            console.line("  " + reason);
+        }
+        if (message.containsKey("heldBackBy")) {
+            console.line("  waits for " + message.getString("heldBackBy"));
+        }
+    }
+}
