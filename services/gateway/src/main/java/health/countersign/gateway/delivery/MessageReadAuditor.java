@@ -42,6 +42,25 @@ public record MessageReadAuditor(MemberServiceConnection service, MessageReceive
     }
 
     /**
+     * Finds the patients that a stored message is about, and records that the request's user learns of them.
+     *
+     * @return the message's patient {@code identifiers}, and the ids of the {@code patients} that it matches by other
+     *     means
+     */
+    public Future<ObjectNode> recordMatches(RoutingContext context, JournalEntry message, Buffer content) {
+        ObjectNode read = request("status", false);
+        return receiver.format(message.format())
+                .map(format -> addPatients(read, format, content))
+                .orElseGet(Future::succeededFuture)
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof UnavailableException
+                                ? Problems.unavailable("The patients could not be looked up. " + failure.getMessage())
+                                : failure))
+                .compose(v -> record(context, read, Future.succeededFuture()))
+                .map(v -> read.retain("identifiers", PATIENTS));
+    }
+
+    /**
      * Records that the request's user reads the status reports of stored messages. The future does not fail, because
      * operators need the reports most when the organization's service is unavailable.
      *

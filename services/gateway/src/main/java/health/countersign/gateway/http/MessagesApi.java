@@ -3,6 +3,7 @@ package health.countersign.gateway.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
@@ -52,6 +53,7 @@ public record MessagesApi(
         router.get("/v1/messages/:id").handler(context -> handle(context, READ, this::get));
         router.delete("/v1/messages/:id").handler(context -> handle(context, WRITE, this::erase));
         router.get("/v1/messages/:id/content").handler(context -> handle(context, READ, this::content));
+        router.get("/v1/messages/:id/patients").handler(context -> handle(context, READ, this::patients));
         router.post("/v1/messages/:id/resend").handler(context -> handle(context, WRITE, this::resend));
         router.get("/v1/trace/:anything").handler(context -> handle(context, READ, this::trace));
     }
@@ -90,14 +92,16 @@ public record MessagesApi(
         if (name.isPresent() && states.isPresent()) {
             throw Problems.malformed("Filter messages by either the 'number' or the 'state' parameter, not both.");
         }
+        Set<MessageState> listed = states.map(MessagesApi::states).orElse(NEED_ATTENTION);
         Future<List<JournalEntry>> found = name.isPresent()
                 ? journal.findByName(name.get(), Long.parseLong(after), PAGE)
-                : journal.list(states.map(MessagesApi::states).orElse(NEED_ATTENTION), Long.parseLong(after), PAGE);
+                : journal.list(listed, Long.parseLong(after), PAGE);
         String filterQuery = name.map(text -> "&number=" + URLEncoder.encode(text, UTF_8))
                 .or(() -> states.map(text -> "&state=" + text))
                 .orElse("");
         return found.compose(messages -> auditedReports(context, messages)
                 .compose(reports -> reports.of(messages))
+                .compose(body -> name.isPresent() ? Future.succeededFuture(body) : withTotal(body, listed))
                 .map(body -> messages.size() < PAGE
                         ? json(200, body)
                         : json(200, body)
@@ -106,6 +110,14 @@ public record MessagesApi(
                                         "</v1/messages?after=%d%s>; rel=\"next\""
                                                 .formatted(
                                                         messages.get(PAGE - 1).position(), filterQuery))));
+    }
+
+    /** Adds the number of messages on all pages of a list. */
+    private Future<ObjectNode> withTotal(ObjectNode body, Set<MessageState> states) {
+        List<Future<Long>> counts = states.stream().map(journal::count).toList();
+        return Future.all(counts)
+                .map(all -> body.put(
+                        "total", counts.stream().mapToLong(Future::result).sum()));
     }
 
     private static Set<MessageState> states(String list) {
@@ -128,12 +140,23 @@ public record MessagesApi(
         boolean original = context.request().getParam("original", "").equals("true");
         String reader = BearerAuthHandler.caller(context).subject();
         return findMessage(context)
-                .compose(message -> journal.content(message, original)
-                        .map(content -> content.orElseThrow(
-                                () -> new ProblemException(410, "erased", "Erased", "The message has been erased.")))
+                .compose(message -> requireContent(message, original)
                         .compose(content -> auditor.recordMessage(context, message, content)
                                 .compose(v -> journal.recordRead(message.id(), reader))
                                 .map(new ApiResponse(200, Map.of("content-type", mediaType(message)), content))));
+    }
+
+    private Future<ApiResponse> patients(RoutingContext context) {
+        return findMessage(context)
+                .compose(message -> requireContent(message, false)
+                        .compose(content -> auditor.recordMatches(context, message, content)))
+                .map(body -> json(200, body));
+    }
+
+    private Future<Buffer> requireContent(JournalEntry message, boolean original) {
+        return journal.content(message, original)
+                .map(content -> content.orElseThrow(
+                        () -> new ProblemException(410, "erased", "Erased", "The message has been erased.")));
     }
 
     private String mediaType(JournalEntry message) {
