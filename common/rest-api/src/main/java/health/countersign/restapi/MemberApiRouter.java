@@ -27,7 +27,8 @@ public record MemberApiRouter(
         RemoteClients remote,
         Ledger ledger,
         EpochStartRequester amendments,
-        CertificateExpiryReporter certificates) {
+        CertificateExpiryReporter certificates,
+        GatewayClient gateway) {
     private static final SwaggerUiHandler PAGE = new SwaggerUiHandler(document());
 
     /** The clients for the services of other organizations. */
@@ -42,7 +43,8 @@ public record MemberApiRouter(
                 "reports.yaml",
                 "consortium.yaml",
                 "emergencies.yaml",
-                "billing.yaml");
+                "billing.yaml",
+                "worklists.yaml");
     }
 
     /** Mounts the OpenAPI document and the page that displays it. */
@@ -89,6 +91,8 @@ public record MemberApiRouter(
         new OwnCopyErasureApi(self, store, clock, auditor).mount(router);
         new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor).mount(router);
         new BillingReportApi(self, store, clock, auditor).mount(router);
+        new FailedChangesApi(self, store, reports, auditor).mount(router);
+        new GatewayMessagesApi(self, gateway).mount(router);
         new PeerAttachmentDownloadApi(self, store, context.files()).mount(router);
     }
 

@@ -19,6 +19,12 @@ parameters:
     in: path
     required: true
     schema: {$ref: "#/components/schemas/ChangeId"}
+  Message:
+    name: id
+    in: path
+    required: true
+    description: The id of a message in the gateway's journal.
+    schema: {type: string}
   Limit:
     name: limit
     in: query
@@ -76,6 +82,9 @@ parameters:
     schema: {type: string, pattern: '^[!-~]{1,255}$'}
 
 headers:
+  X-Committed-Changes:
+    description: The number of committed changes with data of a partly applied message. They remain on the card.
+    schema: {type: integer}
   Location:
     description: The path of the change's report.
     schema: {type: string}
@@ -89,6 +98,21 @@ responses:
     description: |
       - `not-found`: the requested item does not exist, or the caller may not see it.
       - `card-unknown`: there is no card with this id, whether committed or not.
+    content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+  GatewayNotFound:
+    description: |
+      - `not-found`: the gateway has no such message.
+      - `gateway-not-configured`: this service knows no gateway.
+    content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+  GatewayConflict:
+    description: |
+      - `message-done`: the message has already been delivered or erased.
+      - `withdrawal-too-late`: the message's data was committed before it could be withdrawn.
+    content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+  GatewayFailure:
+    description: |
+      - `gateway-unavailable`: the gateway did not respond. The request may have taken effect.
+      - `gateway-token-refused`: the gateway does not accept the same token audience and issuers as this service.
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
   NotConfirmed:
     description: |

@@ -37,6 +37,7 @@ tags:
     description: Proofs of individual fields of an entry, for organizations that may not read the whole entry.
   - {name: Proofs, description: The data needed to verify a record without trusting this service.}
   - {name: Consortium, description: "The consortium's members, keys and policies, and the amendments that change them."}
+  - {name: Gateway, description: The messages that the organization's gateway has stored.}
   - {name: Catalogue, description: Explanations of the codes that appear in reports.}
 
 paths:
@@ -259,6 +260,182 @@ paths:
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/failed-changes:
+    get:
+      operationId: listFailedChanges
+      tags: [Proposals]
+      summary: List your organization's rejected and expired changes
+      description: |
+        Returns the reports and entries of the changes, newest first. A change is left out if it was withdrawn,
+        resubmitted or erased, or if your organization has since committed a version of each of its entries. A page can
+        be short or empty even though more pages follow, so continue until the response has no `next`. The request is
+        recorded in the audit log of each listed card.
+      security: [{token: ["cards:read"]}]
+      parameters:
+        - name: after
+          in: query
+          description: The value of `next` from the previous page.
+          schema: {type: string, pattern: '^\d{1,18}$'}
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Purpose"
+      responses:
+        "200":
+          description: A page of changes.
+          content: {application/json: {schema: {$ref: "#/components/schemas/FailedChanges"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/gateway/messages:
+    get:
+      operationId: listGatewayMessages
+      tags: [Gateway]
+      summary: List the messages of your organization's gateway
+      description: |
+        The service forwards requests under `/v1/gateway` to the gateway that its setting `auth.gateway` names, together
+        with the caller's token. The gateway records reads in the audit log.
+      security: [{token: ["cards:read"]}]
+      parameters:
+        - name: state
+          in: query
+          description: A comma-separated list of states.
+          schema:
+            type: string
+            default: waiting,refused,rejected
+            pattern: '^((queued|waiting|refused|rejected|delivered|discarded)(,(?!$)|$)){1,6}$'
+        - name: after
+          in: query
+          description: The `place` of the last message on the previous page.
+          schema: {type: string, pattern: '^\d{1,18}$'}
+        - $ref: "#/components/parameters/Purpose"
+      responses:
+        "200":
+          description: A page of messages.
+          headers: {Link: {description: "The next page, if this page is full.", schema: {type: string}}}
+          content: {application/json: {schema: {$ref: "#/components/schemas/GatewayMessages"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/GatewayNotFound"}
+        "502": {$ref: "#/components/responses/GatewayFailure"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/gateway/messages/{id}:
+    parameters: [$ref: "#/components/parameters/Message"]
+    get:
+      operationId: getGatewayMessage
+      tags: [Gateway]
+      summary: Read the status of a message
+      description: Returns the message's state and, if it was not delivered, the reason.
+      security: [{token: ["cards:read"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      responses:
+        "200":
+          description: The status.
+          content: {application/json: {schema: {$ref: "#/components/schemas/GatewayMessage"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/GatewayNotFound"}
+        "502": {$ref: "#/components/responses/GatewayFailure"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: eraseGatewayMessage
+      tags: [Gateway]
+      summary: Discard a message
+      description: |
+        Withdraws the message's undecided changes, and erases the message. If the outcome of the withdrawal is not known
+        yet, the response is 503 `withdrawal-pending`. Repeat the request later.
+      security: [{token: ["cards:write"]}]
+      responses:
+        "204":
+          description: The message was erased.
+          headers: {X-Committed-Changes: {$ref: "#/components/headers/X-Committed-Changes"}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/GatewayNotFound"}
+        "409": {$ref: "#/components/responses/GatewayConflict"}
+        "502": {$ref: "#/components/responses/GatewayFailure"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/gateway/messages/{id}/content:
+    parameters: [$ref: "#/components/parameters/Message"]
+    get:
+      operationId: getGatewayMessageContent
+      tags: [Gateway]
+      summary: Download a message
+      description: Returns the bytes of the message, including any correction.
+      security: [{token: ["cards:read"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      responses:
+        "200":
+          description: The message.
+          content: {application/octet-stream: {schema: {type: string, format: binary}}}
+        "410":
+          description: "`erased`: the message has been erased."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/GatewayNotFound"}
+        "502": {$ref: "#/components/responses/GatewayFailure"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/gateway/messages/{id}/patients:
+    parameters: [$ref: "#/components/parameters/Message"]
+    get:
+      operationId: getGatewayMessagePatients
+      tags: [Gateway]
+      summary: Find the patients of a message
+      description: Returns the values with which the cards of the message can be found.
+      security: [{token: ["cards:read"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      responses:
+        "200":
+          description: The patients. Both lists are empty if the message cannot be parsed.
+          content: {application/json: {schema: {$ref: "#/components/schemas/GatewayMessagePatients"}}}
+        "410":
+          description: "`erased`: the message has been erased."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/GatewayNotFound"}
+        "502": {$ref: "#/components/responses/GatewayFailure"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/gateway/messages/{id}/resend:
+    parameters: [$ref: "#/components/parameters/Message"]
+    post:
+      operationId: resendGatewayMessage
+      tags: [Gateway]
+      summary: Correct and resend a message
+      description: |
+        Queues the message again, at its original position. A correction first withdraws the message's undecided
+        changes. If the outcome of the withdrawal is not known yet, the response is 503 `withdrawal-pending`.
+      security: [{token: ["cards:write"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      requestBody:
+        description: The corrected message. Without a body, the stored message is resent.
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
+      responses:
+        "202":
+          description: The message is queued.
+          headers: {X-Committed-Changes: {$ref: "#/components/headers/X-Committed-Changes"}}
+          content: {application/json: {schema: {$ref: "#/components/schemas/GatewayMessage"}}}
+        "422":
+          description: "`message-rejected`: the message is invalid. Correct the error that `detail` describes."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/GatewayNotFound"}
+        "409": {$ref: "#/components/responses/GatewayConflict"}
+        "502": {$ref: "#/components/responses/GatewayFailure"}
         default: {$ref: "#/components/responses/Problem"}
 
   /v1/possible-duplicates:

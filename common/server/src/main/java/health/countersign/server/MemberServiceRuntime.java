@@ -51,6 +51,7 @@ import health.countersign.member.view.ReviewAndOutcomeRecorder;
 import health.countersign.member.view.StaleProposalExpirer;
 import health.countersign.member.view.StartupEndOffsets;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
+import health.countersign.platform.auth.GatewayLocation;
 import health.countersign.platform.auth.MemberUrlAndTokenKeyRegistry;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
 import health.countersign.platform.auth.PeerServiceCallSettings;
@@ -63,6 +64,7 @@ import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import health.countersign.restapi.CertificateExpiryReporter;
+import health.countersign.restapi.GatewayClient;
 import health.countersign.restapi.MemberApiRouter;
 import health.countersign.rules.RuleSet;
 import health.countersign.server.page.RecordPage;
@@ -109,6 +111,7 @@ public final class MemberServiceRuntime {
             PrivacyMode privacy,
             CertificateExpiryReporter certificates,
             Optional<AttachmentLocationSettings> attachments,
+            GatewayLocation gateway,
             Supplier<Future<List<String>>> outages) {}
 
     private final Vertx vertx;
@@ -208,7 +211,13 @@ public final class MemberServiceRuntime {
                 new RemoteAuditLogClient(vertx, outbound(), ApiScopes.READS),
                 new RemoteEmergencyAccessClient(vertx, outbound(), ApiScopes.EMERGENCY),
                 new PatientQueryClient(vertx, outbound(), ApiScopes.EMERGENCY));
-        return new MemberApiRouter(context, remote, dependencies.ledger(), amendments, dependencies.certificates());
+        return new MemberApiRouter(
+                context,
+                remote,
+                dependencies.ledger(),
+                amendments,
+                dependencies.certificates(),
+                new GatewayClient(vertx, dependencies.gateway()));
     }
 
     /**

@@ -199,6 +199,7 @@ public final class MemberVerticle extends VerticleBase {
                 settings.auth().privacy(),
                 new CertificateExpiryReporter(settings.http(), settings.kafka()),
                 settings.store().effectiveAttachments(),
+                settings.auth().gateway(),
                 platform.health()::outages);
     }
 

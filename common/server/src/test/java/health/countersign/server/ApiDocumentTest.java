@@ -31,6 +31,7 @@ class ApiDocumentTest {
         SubmissionComponents pipeline = new SubmissionComponents(null, null);
         SharedApiDependencies context =
                 new SharedApiDependencies(self, null, pipeline, null, null, null, null, null, PrivacyMode.STRICT);
-        return new MemberApiRouter(context, new MemberApiRouter.RemoteClients(null, null, null), null, null, null);
+        return new MemberApiRouter(
+                context, new MemberApiRouter.RemoteClients(null, null, null), null, null, null, null);
     }
 }

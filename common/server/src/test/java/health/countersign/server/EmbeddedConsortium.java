@@ -26,6 +26,7 @@ import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.AuthSettings;
+import health.countersign.platform.auth.GatewayLocation;
 import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.PeerServiceCallSettings.Local;
@@ -283,7 +284,8 @@ final class EmbeddedConsortium {
                         Map.of("local", issuer()),
                         Optional.of(PeerServiceCallSettingsBuilder.of(
                                 members, new Local(ISSUER, directory.resolve("issuer.key")))),
-                        privacy),
+                        privacy,
+                        GatewayLocation.NONE),
                 kafka(),
                 new MemberSettings.LedgerNodes(List.of(node.uri()), List.of(node.eventsUri()), Duration.ofSeconds(10)),
                 Settings.of(FhirSettings.class, Map.of()),

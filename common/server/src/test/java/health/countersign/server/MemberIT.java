@@ -4,6 +4,7 @@ import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.platform.http.JsonTemplates.objectAt;
 import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.platform.http.JsonTemplates.textAt;
+import static health.countersign.platform.http.JsonTemplates.texts;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
@@ -68,6 +69,35 @@ class MemberIT extends MemberApiTestBase {
         JsonObject reason = objectAt(proposal, "/refusals/0/reasons/0");
         assertThat(reason.getString("code")).isEqualTo("patient-second");
         assertThat(reason.getString("sentence")).isNotEmpty();
+    }
+
+    @Test
+    void listsOwnFailedChangesUntilTheyAreCorrected() {
+        String card = open(patient);
+        until(() -> section("clinic", card, "identity").size() == 1);
+        String older = reject(card, observation("older", "somebody-else"));
+        String newer = reject(card, observation("newer", "somebody-else"));
+
+        JsonObject first = read("clinic", "/v1/failed-changes?limit=1");
+        assertThat(texts(first.getJsonArray("changes"), "change")).containsExactly(newer);
+        assertThat(textAt(first, "/changes/0/patient")).isEqualTo("Canary-Family");
+        assertThat(failedChanges("clinic", "?limit=1&after=" + first.getString("next")))
+                .containsExactly(older);
+        assertThat(auditedReads("clinic", card)).contains("failed changes");
+        assertThat(failedChanges("hospital-a", "")).doesNotContain(older, newer);
+
+        commit("clinic", card, observation("newer", patient));
+        assertThat(failedChanges("clinic", "")).contains(older).doesNotContain(newer);
+    }
+
+    private static String reject(String card, JsonObject resource) {
+        String change = submit("clinic", changes(card), resource).getString("change");
+        assertThat(proposal("clinic", change).getString("state")).isEqualTo("rejected");
+        return change;
+    }
+
+    private static List<String> failedChanges(String organization, String query) {
+        return texts(read(organization, "/v1/failed-changes" + query).getJsonArray("changes"), "change");
     }
 
     @Test

@@ -16,12 +16,14 @@ import java.util.Set;
  * @param issuers the trusted issuers, keyed by a name that the operator chooses
  * @param outbound how this service obtains its own tokens to call the services of other organizations
  * @param privacy whether a member service enforces the privacy rules that earlier releases did not have
+ * @param gateway the gateway to which a member service forwards requests about stored messages, with their tokens
  */
 public record AuthSettings(
         String audience,
         Map<String, Issuer> issuers,
         Optional<PeerServiceCallSettings> outbound,
-        @Default("legacy") PrivacyMode privacy) {
+        @Default("legacy") PrivacyMode privacy,
+        GatewayLocation gateway) {
     public AuthSettings {
         issuers = Map.copyOf(issuers);
         if (issuers.isEmpty()) {

@@ -167,8 +167,8 @@ class RealIssuersTest extends TokenFixture {
 
     private Authenticator authenticator(JWK key, AuthSettings.Issuer issuer) throws Exception {
         Files.writeString(jwks, SignedTokens.jwks(key));
-        AuthSettings settings =
-                new AuthSettings(AUDIENCE, Map.of("provider", issuer), Optional.empty(), PrivacyMode.STRICT);
+        AuthSettings settings = new AuthSettings(
+                AUDIENCE, Map.of("provider", issuer), Optional.empty(), PrivacyMode.STRICT, GatewayLocation.NONE);
         return await(Authenticator.open(vertx, settings, clock));
     }
 }

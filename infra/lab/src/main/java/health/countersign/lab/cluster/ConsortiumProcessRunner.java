@@ -1,6 +1,7 @@
 package health.countersign.lab.cluster;
 
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.app.consortium.GatewaySettingsWriter;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
@@ -117,6 +118,7 @@ public final class ConsortiumProcessRunner implements AutoCloseable {
         overlay.putAll(overlay(organization, kind, address));
         if (kind == ProgramKind.SERVICE) {
             overlay.put("COUNTERSIGN_FHIR_BULK_EXPORT", "true");
+            overlay.putAll(new GatewaySettingsWriter(organization.files(), id).serviceEnvironment());
         }
         ProgramProcess process = ProgramProcess.start(
                 LabProgramKind.valueOf(program.toUpperCase(Locale.ROOT)),

@@ -1,6 +1,7 @@
 package health.countersign.lab.local;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.GatewaySettingsWriter;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.ProgramKind;
@@ -79,11 +80,11 @@ final class LocalServiceFactory {
      * guarantee. Bulk export is on, so that it can be tried without further setup.
      */
     MemberSettings memberSettings(OrganizationSettingsWriter organization) throws IOException {
-        return settings(
-                MemberSettings.class,
-                organization,
-                ProgramKind.SERVICE,
-                Map.of("COUNTERSIGN_STORE_SQLITE_DURABILITY", "process", "COUNTERSIGN_FHIR_BULK_EXPORT", "true"));
+        Map<String, String> environment = new HashMap<>(
+                new GatewaySettingsWriter(files, organization.organization().id()).serviceEnvironment());
+        environment.put("COUNTERSIGN_STORE_SQLITE_DURABILITY", "process");
+        environment.put("COUNTERSIGN_FHIR_BULK_EXPORT", "true");
+        return settings(MemberSettings.class, organization, ProgramKind.SERVICE, environment);
     }
 
     /** Returns the validator's settings. They place the validator's local state outside the organizations' folders. */

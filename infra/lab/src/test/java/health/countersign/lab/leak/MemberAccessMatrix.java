@@ -104,6 +104,15 @@ public final class MemberAccessMatrix {
         String pairs = "/v1/possible-duplicates";
         rows.put("GET " + pairs, () -> expectOwn(HttpMethod.GET, pairs, 200));
         rows.put("POST " + pairs + "/decisions", () -> expectOwn(HttpMethod.POST, pairs + "/decisions", 400));
+        rows.put("GET /v1/failed-changes", () -> expectOwn(HttpMethod.GET, "/v1/failed-changes", 200));
+        // The consortium under test runs no gateway.
+        String messages = "/v1/gateway/messages";
+        rows.put("GET " + messages, () -> expectOwn(HttpMethod.GET, messages, 404));
+        rows.put("GET " + messages + "/:id", () -> expectOwn(HttpMethod.GET, messages + "/0", 404));
+        rows.put("DELETE " + messages + "/:id", () -> expectOwn(HttpMethod.DELETE, messages + "/0", 404));
+        rows.put("GET " + messages + "/:id/content", () -> expectOwn(HttpMethod.GET, messages + "/0/content", 404));
+        rows.put("GET " + messages + "/:id/patients", () -> expectOwn(HttpMethod.GET, messages + "/0/patients", 404));
+        rows.put("POST " + messages + "/:id/resend", () -> expectOwn(HttpMethod.POST, messages + "/0/resend", 404));
     }
 
     private void addCitations() {
