@@ -14,6 +14,7 @@ import health.countersign.app.command.card.ShowCardCommand;
 import health.countersign.app.command.card.SubmitCommand;
 import health.countersign.app.command.card.WatchCommand;
 import health.countersign.app.command.consortium.ConsortiumCommand;
+import health.countersign.app.command.message.MessagesCommand;
 import health.countersign.app.command.topics.TopicsCommand;
 import picocli.CommandLine.Command;
 
@@ -45,6 +46,7 @@ import picocli.CommandLine.Command;
             SubmitCommand.class,
             ShowCardCommand.class,
             HistoryCommand.class,
+            MessagesCommand.class,
             HandoverCommand.class,
             ErasureCommand.class,
             WatchCommand.class,

@@ -10,7 +10,8 @@ import picocli.CommandLine.Help;
 /** The categories, such as "For auditors", under which the help lists the top-level commands. */
 public enum HelpCommandCategory {
     EVALUATORS("Try and test on one machine", "up demo cluster load"),
-    INTEGRATORS("For integrators and records staff", "submit card history status watch handover erasure token"),
+    INTEGRATORS(
+            "For integrators and records staff", "submit card history status watch messages handover erasure token"),
     AUDITORS("For auditors", "export verify reads"),
     OPERATORS("For operators", "consortium keys topics run");
 
