@@ -61,7 +61,7 @@ class Page {
       el('a', { class: 'skip', href: '#main' }, words.skip),
       brand(this.consortium.name(this.organization)),
       el('nav', { 'aria-label': words.mainMenu }, isGuardian(this.access.claims) && link(words.guardianPatients, ''), !this.isPatient && link(words.find, ''),
-        isStaffWithFullAccess && link(words.duplicates, '?duplicates'), button(words.print, () => print()),
+        isStaffWithFullAccess && link(words.workLists, '?worklists'), button(words.print, () => print()),
         isStaffWithFullAccess && button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card)), { class: 'urgent' })),
       ...account(this.access),
       this.emergency ? el('p', { class: 'alarm', role: 'alert' }, words.emergencyOn(this.emergency.reason), ' ', button(words.emergencyEnd, () => this.turn(null))) : '',
@@ -102,6 +102,10 @@ class Page {
       main.querySelector('h1').focus();
       return;
     }
+    if (!own && query.has('worklists')) {
+      await this.openWorkList(query.get('worklists'));
+      return;
+    }
     if (!own && query.has('duplicates')) {
       main.replaceChildren(duplicatesPart(this, query.getAll('duplicates').filter(Boolean)));
       main.querySelector('h1').focus();
@@ -113,6 +117,16 @@ class Page {
       return;
     }
     await this.openRecord(query);
+  }
+
+  async openWorkList(name) {
+    const status = el('p', { class: 'quiet', role: 'status' }, words.wait);
+    main.replaceChildren(status);
+    const { workListsPage } = await import('./worklists/page.js').catch(() => ({}));
+    if (!status.isConnected) return;
+    const { server, consortium, organization } = this;
+    main.replaceChildren(workListsPage?.({ claims: this.access.claims, server, consortium, organization }, name) ?? failure(new Problem(0), () => location.reload()));
+    main.querySelector('h1')?.focus();
   }
 
   async openRecord(query) {

@@ -81,7 +81,7 @@ function decisionButtons(view, pair) {
  * @param {View} view
  * @param {Pair} pair
  */
-function pairItem(view, pair) {
+export function pairItem(view, pair) {
   return el('li', { class: 'pair' }, el('h2', {}, words.pairKinds[pair.kind]),
     pair.linkedBy?.length ? quiet(words.linkedBy(view.consortium.names(pair.linkedBy))) : null,
     comparisonTable(pair), el('p', { class: 'quiet', lang: 'en' }, pair.reasons.join(' ')), decisionButtons(view, pair));

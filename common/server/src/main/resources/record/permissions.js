@@ -67,5 +67,18 @@ function hasWriteScope(claims) {
  */
 export const mayCorrect = (claims) => !isPatientOrGuardian(claims) && hasWriteScope(claims);
 
+/**
+ * Returns whether the token may use the routes that require a scope. A token whose scopes the page cannot find is assumed
+ * to have it. The service may be configured to read scopes from `roles` although the token also has another such claim.
+ *
+ * @param {Claims} claims
+ * @param {'cards:read' | 'audit:read'} scope
+ */
+export function mayUse(claims, scope) {
+  const all = [...scopes(claims), ...scopes({ roles: claims.roles })];
+  const isKnown = all.some((each) => /^(cards|audit):/.test(each) || SMART_SCOPE.test(each));
+  return !isKnown || all.includes(scope) || (scope === 'cards:read' && permits(claims, '*', 'r') && !isScopeLimited(claims));
+}
+
 /** @type {(claims: Claims) => boolean} */
 export const mayWriteConsents = (claims) => mayCorrect(claims) || (permits(claims, 'Consent', 'c') && permits(claims, 'Consent', 'u'));

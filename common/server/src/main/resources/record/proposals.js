@@ -41,17 +41,22 @@ export function waitingPart(view) {
 }
 
 /** What this organization can read of a change. */
-const content = (report, view) => (report.entries?.length
-  ? el('ul', { class: 'differences' }, report.entries.map(({ resource }) => el('li', {}, el('strong', {}, view.record.title({ card: report.card, resource })), ' ', summarize(view.record.read({ card: report.card, resource })))))
+const content = (report, record) => (report.entries?.length
+  ? el('ul', { class: 'differences' }, report.entries.map(({ resource }) => el('li', {}, el('strong', {}, record.title({ card: report.card, resource })), ' ', summarize(record.read({ card: report.card, resource })))))
   : el('p', { class: 'quiet' }, report.content === 'erased' ? words.contentErased : words.contentClosed));
 
-const erasure = (report, view) => [el('strong', {}, erasureOf(report)),
-  Object.entries(report.erasure.keepUntil ?? {}).map(([who, until]) => el('div', {}, words.mustKeep(view.consortium.name(who), formatDate(until))))];
+const erasure = (report, consortium) => [el('strong', {}, erasureOf(report)),
+  Object.entries(report.erasure.keepUntil ?? {}).map(([who, until]) => el('div', {}, words.mustKeep(consortium.name(who), formatDate(until))))];
+
+/** Returns the content of a rejected or expired change, and the reasons. Of `record`, only `title` and `read` are used. */
+export const describeFailure = (report, { consortium, record }) => [
+  report.erasure ? erasure(report, consortium) : content(report, record),
+  el('div', { class: 'state' }, `${words.outcomes[report.outcome?.code] ?? report.outcome?.sentence ?? report.state}`, report.outcome?.why && el('span', { lang: 'en' }, ` (${report.outcome.why})`)),
+  report.refusals.length ? reasons(report, consortium) : null,
+];
 
 const lost = (view) => (report) => [
-  report.erasure ? erasure(report, view) : content(report, view),
-  el('div', { class: 'state' }, `${words.outcomes[report.outcome?.code] ?? report.outcome?.sentence ?? report.state}`, report.outcome?.why && el('span', { lang: 'en' }, ` (${report.outcome.why})`)),
-  report.refusals.length ? reasons(report, view.consortium) : null,
+  describeFailure(report, view),
   !view.isPatient && report.author === view.record.organization && view.record.isOwn(report.card) && report.entries?.length > 0 && button(words.answer, () => answerRefusal(report, view)),
   el('small', {}, words.recordedBy(view.consortium.name(report.author), report.at && formatInstant(report.at))),
 ];

@@ -94,7 +94,8 @@ export class Server {
     const request = { method, signal, cache: 'no-store', headers: { accept: 'application/json', 'accept-language': language, ...headers } };
     if (token) request.headers.authorization = `Bearer ${token}`;
     if (this.purpose) request.headers['x-purpose-of-use'] = this.purpose;
-    if (body) Object.assign(request, { body: JSON.stringify(body), headers: { ...request.headers, 'content-type': 'application/json' } });
+    if (body instanceof Blob) Object.assign(request, { body, headers: { ...request.headers, 'content-type': 'application/octet-stream' } });
+    else if (body) Object.assign(request, { body: JSON.stringify(body), headers: { ...request.headers, 'content-type': 'application/json' } });
     const address = new URL(path.replace(/^\//, ''), BASE);
     if (WITH_ENTRIES.test(path)) address.searchParams.set('attachments', 'signed');
     const response = await fetch(address, request).catch(() => { throw new Problem(0); });

@@ -327,6 +327,7 @@ const en = {
 
   answer: 'Correct and resubmit',
   sendAgain: 'Resubmit',
+  workLists: 'Work lists',
   duplicates: 'Possible duplicates',
   duplicatesHint: 'Decide whether the two records belong to one person. Your decision applies at all organizations. If you are not sure, ask the patient.',
   pairKinds: {
@@ -726,6 +727,7 @@ const de = {
 
   answer: 'Korrigieren und erneut senden',
   sendAgain: 'Erneut senden',
+  workLists: 'Arbeitslisten',
   duplicates: 'Mögliche Dubletten',
   duplicatesHint: 'Entscheiden Sie, ob die beiden Akten zu einer Person gehören. Ihre Entscheidung gilt bei allen Organisationen. Fragen Sie im Zweifel den Patienten.',
   pairKinds: {
