@@ -194,6 +194,7 @@ services:
     image: countersign/billing:${COUNTERSIGN_TAG:-dev}
     environment:
       <<: *ports
+      COUNTERSIGN_AUTH_GATEWAY_URL: http://gateway-of-billing-office:8080
       COUNTERSIGN_SETTINGS: /var/lib/countersign/billing.yaml
     ports: ["127.0.0.1:8081:8080"]
     volumes: ["${COUNTERSIGN_CONSORTIUM:-./consortium}/organizations/billing-office:/var/lib/countersign"]
@@ -210,6 +211,7 @@ services:
     image: countersign/medical:${COUNTERSIGN_TAG:-dev}
     environment:
       <<: *ports
+      COUNTERSIGN_AUTH_GATEWAY_URL: http://gateway-of-hospital-a:8080
       COUNTERSIGN_SETTINGS: /var/lib/countersign/medical.yaml
     ports: ["127.0.0.1:8083:8080"]
     volumes: ["${COUNTERSIGN_CONSORTIUM:-./consortium}/organizations/hospital-a:/var/lib/countersign"]

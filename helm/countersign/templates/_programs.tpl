@@ -21,6 +21,7 @@ service and gateway where they are switched on. Each has what its kind has, over
     {{- $service := printf "%s://%s-%s:8080" (empty $member.tlsSecret | ternary "http" "https") $.Release.Name $id -}}
     {{- $_ := set $gateway "outbound" (merge (dict "services" (dict $id $service)) $gateway.tokens) -}}
     {{- $_ := set $gateway "role" $organization.role -}}
+    {{- $_ := set $member "gatewayUrl" (printf "%s://%s-%s:8080" (empty $gateway.tlsSecret | ternary "http" "https") $.Release.Name $gateway.name) -}}
   {{- end -}}
   {{- range $program := list $member $validator $notification $gateway -}}
     {{- if $program.enabled -}}

@@ -27,6 +27,9 @@ auth:
   {{- if and (has $program.kind (list "member" "gateway")) (eq ($values.auth.privacy | default "legacy") "strict") }}
   privacy: strict
   {{- end }}
+  {{- with $program.gatewayUrl }}
+  gateway: {url: {{ toJson . }}}
+  {{- end }}
   issuers:
     {{- range $name, $issuer := $values.auth.issuers }}
     {{ $name }}:

@@ -57,6 +57,12 @@ spec:
       ports: [{port: api}]
     {{- end }}
     {{- end }}
+    {{- range $member := $programs }}
+    {{- if and (eq $program.kind "gateway") $member.gatewayUrl (eq $member.organization $program.organization) }}
+    - from: [{podSelector: {matchLabels: {{ include "countersign.selector" (dict "root" $ "program" $member) | fromYaml | toJson }}}}]
+      ports: [{port: api}]
+    {{- end }}
+    {{- end }}
     {{- include "countersign.from" (dict "namespaces" $policy.managementFrom "port" "management") | nindent 4 }}
     {{- range $port := (include "countersign.mllpPorts" $program | fromYaml).ports }}
     {{- with $program.senders }}
@@ -69,6 +75,12 @@ spec:
       ports: [{port: 8080}]
     {{- with $program.receivers }}
     - to: {{ toJson . }}
+    {{- end }}
+    {{- end }}
+    {{- range $gateway := $programs }}
+    {{- if and $program.gatewayUrl (eq $gateway.kind "gateway") (eq $gateway.organization $program.organization) }}
+    - to: [{podSelector: {matchLabels: {{ include "countersign.selector" (dict "root" $ "program" $gateway) | fromYaml | toJson }}}}]
+      ports: [{port: 8080}]
     {{- end }}
     {{- end }}
     {{- range $needs }}

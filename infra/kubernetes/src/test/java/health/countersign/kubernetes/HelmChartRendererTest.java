@@ -154,6 +154,17 @@ class HelmChartRendererTest {
                         assertThat(traffic(objects, program, "ingress")).contains("gateway"));
     }
 
+    @Test
+    void memberServiceKnowsAndReachesItsGateway() {
+        List<KubernetesObject> objects = HelmChartRenderer.render(HelmChartRenderer.values("gateway"));
+
+        assertThat(HelmChartRenderer.ofKind(objects, "ConfigMap"))
+                .filteredOn(settings -> settings.toString().contains("http://demo-hospital-a-gateway:8080"))
+                .extracting(KubernetesObject::name)
+                .containsExactly("demo-hospital-a");
+        assertThat(traffic(objects, "demo-hospital-a", "egress")).contains("gateway");
+    }
+
     private static String traffic(List<KubernetesObject> objects, String program, String direction) {
         return HelmChartRenderer.ofKind(objects, "NetworkPolicy")
                 .filter(object -> object.name().equals(program))
