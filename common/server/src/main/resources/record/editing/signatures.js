@@ -73,7 +73,7 @@ export class SignatureList {
 
   /** A failed request only delays the list. The outcome comes from the change's report. */
   async #poll() {
-    const progress = await this.#view.server.ask(`/v1/proposals/${this.#change}/signatures`).catch(() => null);
+    const progress = await this.#view.server.ask(`/v1/proposals/${this.#change}/signatures`, { headers: { prefer: 'wait=5' } }).catch(() => null);
     if (progress) this.show(progress);
   }
 

@@ -68,7 +68,7 @@ const en = {
   live: {
     changed: 'This record has changed.',
     show: 'Show changes',
-    offline: 'The connection to the service was lost. This record may be out of date.',
+    offline: 'Automatic updates are interrupted. This record may be out of date.',
   },
 };
 
@@ -141,7 +141,7 @@ const de = {
   live: {
     changed: 'Diese Akte wurde geändert.',
     show: 'Änderungen anzeigen',
-    offline: 'Die Verbindung zum Dienst ist unterbrochen. Diese Akte ist möglicherweise nicht aktuell.',
+    offline: 'Die automatische Aktualisierung ist unterbrochen. Diese Akte ist möglicherweise nicht aktuell.',
   },
 };
 

@@ -73,6 +73,7 @@ public record MemberApiRouter(
         CardJsonRenderer cards = new CardJsonRenderer(self, reports);
         CardResponseWriter responses = new CardResponseWriter(store, context.files());
         new ReadApi(self, store, waiters, clock, reports, cards, responses, auditor, context.privacy()).mount(router);
+        new ProgressApi(self, store, waiters, clock, reports).mount(router);
         new ChangeStatusLookupApi(self, store, new SubmittedChangeFinder(self, reports), auditor).mount(router);
         new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
         new CitationApi(self, store, waiters, clock, auditor, new CitedContentCache(), context.privacy()).mount(router);

@@ -16,6 +16,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.view.CardJsonRenderer;
+import health.countersign.member.view.CardRevisionCalculator;
 import health.countersign.member.view.ChangeReportFilter;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.member.view.ProposalStatusRenderer.Report;
@@ -37,6 +38,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -59,8 +61,7 @@ record ReadApi(
     void mount(Router router) {
         router.get("/v1/catalogue").handler(this::catalog);
         router.get("/v1/cards").handler(this::page);
-        router.get("/v1/cards/:card")
-                .handler(context -> card(context, "card", cards::card, responses.asRequested(context)));
+        router.get("/v1/cards/:card").handler(this::currentEntries);
         router.get("/v1/cards/:card/history")
                 .handler(context -> card(context, "history", cards::history, responses.asRequested(context)));
         router.get("/v1/cards/:card/proposals")
@@ -144,6 +145,26 @@ record ReadApi(
         if (ReadModelReadyGate.isBehind(context)) {
             flags.addObject().put("code", "view-behind");
         }
+    }
+
+    /**
+     * Responds with a card and its revision. The revision is calculated first, so that a concurrent change can make it
+     * older than the entries, but never newer.
+     */
+    private void currentEntries(RoutingContext context) {
+        AtomicReference<String> revision = new AtomicReference<>();
+        Function<ObjectNode, Future<Void>> send = responses.asRequested(context);
+        card(
+                context,
+                "card",
+                (access, card) -> {
+                    revision.set(new CardRevisionCalculator(self, access).of(card));
+                    return cards.card(access, card);
+                },
+                body -> {
+                    context.response().putHeader("card-revision", revision.get());
+                    return send.apply(body);
+                });
     }
 
     private void card(
