@@ -1,6 +1,7 @@
 // The buttons that add or change clinical entries. The forms behind them are loaded on the first click.
 
 import { button, dialog, failure } from '../parts.js';
+import { absenceStatement, clinicalStatus, verificationStatus } from '../reading/status.js';
 import { mayWrite, writeTarget } from './target.js';
 import { words } from './words.js';
 
@@ -9,19 +10,15 @@ import { words } from './words.js';
 /** @typedef {'allergy' | 'problem' | 'medication' | 'vital' | 'note' | 'file'} Kind */
 
 const STOPPABLE = ['active', 'on-hold', 'intended', 'unknown'];
-const RESOLVABLE = ['active', 'recurrence', 'relapse', 'inactive', 'remission'];
-
-/** @type {(concept: any) => string[]} */
-const codes = (concept) => [concept?.coding ?? []].flat().map((coding) => coding?.code);
 
 /** @type {(entry: Entry) => boolean} */
 const isStoppable = ({ type, resource }) => ['MedicationRequest', 'MedicationStatement'].includes(type)
-  && STOPPABLE.includes(resource.status) && resource.doNotPerform !== true;
+  && STOPPABLE.includes(resource.status) && resource.doNotPerform !== true && !absenceStatement(resource.medicationCodeableConcept);
 
 /** @type {(entry: Entry) => boolean} */
 const isResolvable = ({ type, resource }) => type === 'Condition'
-  && !codes(resource.verificationStatus).some((code) => ['refuted', 'entered-in-error'].includes(code))
-  && (!resource.clinicalStatus || codes(resource.clinicalStatus).some((code) => RESOLVABLE.includes(code)));
+  && clinicalStatus(resource) !== 'resolved' && !['refuted', 'entered-in-error'].includes(verificationStatus(resource))
+  && !absenceStatement(resource.code);
 
 /**
  * @param {string} label

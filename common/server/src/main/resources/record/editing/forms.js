@@ -2,6 +2,9 @@
 
 import { changeDialog, newVersion, submission } from '../change.js';
 import { el } from '../element.js';
+import { distinct } from '../reading/json.js';
+import { summarize } from '../reading/reading.js';
+import { isEnteredInError } from '../reading/status.js';
 import { checkbox, decimal, input, row, select, textArea } from './fields.js';
 import * as fhir from './resources.js';
 import { fileSubmission, MAX_FILE_BYTES, noteAttachment } from './upload.js';
@@ -149,13 +152,25 @@ function currentUser({ claims, consortium, record }) {
 const patientLine = ({ record }) => record.patient && el('p', { class: 'form-patient' }, `${words.patient}: `, el('strong', {}, record.title(record.patient)));
 
 /**
+ * Repeats the current and the pending allergies in the medication form. The page does not compare them with the medication.
+ *
+ * @param {View} view
+ */
+function allergyLine({ record }) {
+  /** @type {Entry[]} */
+  const entries = [...record.of('AllergyIntolerance'), ...record.unconfirmed];
+  const current = entries.filter((entry) => entry.type === 'AllergyIntolerance' && !isEnteredInError(entry.resource) && record.read(entry).group === 'current');
+  return current.length > 0 && el('p', { class: 'alarm' }, `${words.allergies}: ${distinct(current.map((entry) => record.title(entry))).join(', ')}`);
+}
+
+/**
  * @param {import('./actions.js').Kind} kind
  * @param {View} view
  * @param {Entry} patient the Patient that the new entries refer to
  */
 export function openAddForm(kind, view, patient) {
   const { fields, check, build } = FORMS[kind];
-  const content = el('div', { class: 'fields' }, patientLine(view), fields());
+  const content = el('div', { class: 'fields' }, patientLine(view), kind === 'medication' && allergyLine(view), fields());
   const file = () => /** @type {HTMLInputElement | null} */ (content.querySelector('[type=file]'))?.files?.[0];
   changeDialog(view, {
     title: words.add[kind],
@@ -184,7 +199,8 @@ export function openStatusForm(action, entry, view) {
   changeDialog(view, {
     title: words.confirm[action],
     submit: words.confirm[action],
-    fields: [patientLine(view), el('p', {}, words.questions[action](view.record.title(entry), view.consortium.name(/** @type {any} */ (entry).author))), field],
+    fields: [patientLine(view), el('p', {}, words.questions[action](view.record.title(entry), view.consortium.name(entry.author))),
+      el('p', { class: 'quiet' }, summarize(view.record.read(entry))), field],
     prepare: (values) => newVersion(view, entry, reason, (/** @type {any} */ resource) => update(resource, values)),
   });
 }

@@ -7,6 +7,7 @@ const UNIT_SYMBOLS = { Cel: '°C', '[degF]': '°F', '[lb_av]': 'lb', '[in_i]': '
 const en = {
   close: 'Close',
   patient: 'Patient',
+  allergies: 'Allergies',
   add: {
     allergy: 'Add allergy', problem: 'Add problem', medication: 'Add medication', vital: 'Add vital signs', note: 'Add note', file: 'Upload file',
   },
@@ -76,6 +77,7 @@ const en = {
 const de = {
   close: 'Schließen',
   patient: 'Patient/in',
+  allergies: 'Allergien',
   add: {
     allergy: 'Allergie hinzufügen', problem: 'Diagnose hinzufügen', medication: 'Medikament hinzufügen', vital: 'Vitalwerte hinzufügen',
     note: 'Notiz hinzufügen', file: 'Datei hochladen',

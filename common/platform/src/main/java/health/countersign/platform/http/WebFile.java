@@ -43,6 +43,7 @@ public record WebFile(String type, Buffer bytes, String connectSources) {
             case "css" -> "text/css; charset=utf-8";
             case "txt" -> "text/plain; charset=utf-8";
             case "svg" -> "image/svg+xml";
+            case "pfb", "ttf" -> "application/octet-stream";
             default -> "text/javascript; charset=utf-8";
         };
     }

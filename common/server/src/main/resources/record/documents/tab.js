@@ -1,0 +1,104 @@
+// The documents tab: letters, notes, reports and images, with the newest first.
+
+import { addButton } from '../editing/actions.js';
+import { el } from '../element.js';
+import { name, source } from '../entry.js';
+import { button, dialog, list, part, quiet } from '../parts.js';
+import { formatCode } from '../reading/datatypes.js';
+import { distinct, join, many, textOf } from '../reading/json.js';
+import { clinicalDate, formatDateTime, startOf } from '../reading/time.js';
+import { mayLackEntries } from '../warnings.js';
+import { words as pageWords } from '../words.js';
+import { attachmentsOf, inlineFile } from './attachment.js';
+import { decodeText, formatOf } from './formats.js';
+import { appendViewer, isDocument } from './parts.js';
+import { words } from './words.js';
+
+/** @typedef {import('../view.js').Entry} Entry */
+/** @typedef {import('../view.js').View} View */
+/** @typedef {{entry: Entry, date: string, isSuperseded: boolean}} Row */
+
+export const DOCUMENT_TYPES = ['DocumentReference', 'Media', 'Composition', 'DiagnosticReport'];
+
+const PREVIEW_CHARACTERS = 400;
+const ROWS_PER_PAGE = 20;
+
+/** @type {(entry: Entry) => string} */
+const dateOf = ({ resource }) => clinicalDate(resource)
+  || textOf(attachmentsOf(resource)[0]?.creation ?? resource.context?.period?.start ?? resource.createdPeriod?.start);
+
+/**
+ * Returns the documents with the newest first. A document is superseded if its status says so, or if another replaces it.
+ *
+ * @param {View['record']} record
+ * @returns {Row[]}
+ */
+export function documentRows(record) {
+  /** @type {Entry[]} */
+  const entries = record.of(...DOCUMENT_TYPES).filter(isDocument);
+  const replaced = new Set(entries.flatMap((entry) => many(entry.resource.relatesTo).filter(({ code }) => code === 'replaces')
+    .map((relation) => record.target(entry, relation.target ?? relation.targetReference)).filter((target) => target !== entry)));
+  const instant = (/** @type {Row} */ { date }) => startOf(date) || Number.MIN_SAFE_INTEGER;
+  return entries.map((entry) => ({ entry, date: dateOf(entry), isSuperseded: entry.resource.status === 'superseded' || replaced.has(entry) }))
+    .sort((one, other) => instant(other) - instant(one) || Number(one.isSuperseded) - Number(other.isSuperseded));
+}
+
+/** @type {(text: string) => unknown[]} */
+const label = (text) => [' ', el('span', { class: 'label' }, text)];
+
+/**
+ * Returns the label of a document that another one replaces, unless its own status already says so.
+ *
+ * @type {(row: Row) => unknown}
+ */
+const replacedLabel = ({ entry, isSuperseded }) => isSuperseded && entry.resource.status !== 'superseded' && label(formatCode('superseded'));
+
+/** @type {(row: Row, view: View) => string} */
+const facts = ({ entry, date }, { record }) => join(' · ', [
+  ...distinct([textOf(entry.resource.description), textOf(attachmentsOf(entry.resource)[0]?.title)]).filter((text) => text !== record.title(entry)),
+  textOf(entry.resource.conclusion),
+  formatDateTime(date) || words.undated,
+  ...many(entry.resource.author).map((author) => textOf(author.display)),
+]);
+
+/**
+ * Returns the start of a document's inline text. A shortened text ends between two words, and says that it continues.
+ *
+ * @param {Entry} entry
+ */
+function preview({ resource }) {
+  const file = attachmentsOf(resource).filter(({ contentType }) => /^text\/plain/i.test(contentType)).map(inlineFile).find(Boolean);
+  const text = file && formatOf(file) === 'text' && decodeText(file)?.trim();
+  if (!text) return null;
+  const isCut = text.length > PREVIEW_CHARACTERS;
+  return el('p', { class: 'preview' }, isCut ? [text.slice(0, PREVIEW_CHARACTERS).replace(/\s+\S*$/, ''), el('em', {}, ` ${words.continues}`)] : text);
+}
+
+/**
+ * @param {Row} row
+ * @param {View} view
+ */
+function open(row, view) {
+  const { record } = view;
+  const content = el('div', {});
+  const box = dialog([record.title(row.entry), record.read(row.entry).labels.map(label), replacedLabel(row)],
+    el('div', { class: 'document-head' }, quiet(join(' · ', [record.patient && record.title(record.patient), facts(row, view)])),
+      button(pageWords.close, () => box.close())),
+    row.isSuperseded && el('p', { class: 'notice' }, words.superseded),
+    content);
+  appendViewer(row.entry, view, content);
+}
+
+/** @type {(row: Row, view: View) => HTMLElement} */
+const item = (row, view) => el('div', { class: 'document-row' },
+  el('div', {}, name(row.entry, view), replacedLabel(row), el('div', {}, facts(row, view)), !row.isSuperseded && preview(row.entry), source(row.entry, view)),
+  button(words.open, () => open(row, view), { 'aria-label': `${words.open}: ${view.record.title(row.entry)}`, 'data-key': `open ${row.entry.id}` }));
+
+/** @param {View} view */
+export function documentsTab(view) {
+  const buttons = [addButton(view, 'note'), addButton(view, 'file')].filter(Boolean);
+  const none = mayLackEntries(view.record) || view.isLimited ? pageWords.noneShown : words.none;
+  return part(words.title,
+    buttons.length > 0 && el('p', { class: 'buttons document-actions' }, buttons),
+    list(documentRows(view.record), (/** @type {Row} */ row) => item(row, view), none, ROWS_PER_PAGE));
+}

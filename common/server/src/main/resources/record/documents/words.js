@@ -1,0 +1,76 @@
+// The texts of the documents tab and of the viewer, in English and German.
+
+import { language } from '../words.js';
+
+const en = {
+  title: 'Documents',
+  none: 'No documents recorded.',
+  undated: 'No date',
+  open: 'Open',
+  continues: '… (open the document to read the rest)',
+  superseded: 'This document has been superseded. Read the current document instead.',
+  content: 'Content of the document',
+  document: 'Document',
+  section: 'Section',
+  image: 'Image',
+  verified: (/** @type {string} */ author, /** @type {string} */ approvers) => `Verified against the ledger. Signed by ${author}${approvers && `, countersigned by ${approvers}`}.`,
+  entryVerified: 'The entry matches the ledger. That does not cover content that is not shown here.',
+  unchecked: 'This document could not be checked against the ledger.',
+  mismatch: 'This document does not match the ledger. Do not rely on it.',
+  unavailable: {
+    altered: 'The file differs from the file that its author signed, and is not shown. Notify your administrator.',
+    malformed: 'The content is not valid base64, and cannot be shown.',
+    external: 'The content is not stored in this record. This page does not load it from its address:',
+    missing: 'The content is not stored in this record.',
+  },
+  downloadOnly: (/** @type {string} */ type) => `Files of the type ${type} cannot be shown here. Download the file to open it.`,
+  unreadable: 'This file cannot be shown here. It may be damaged, protected by a password, or in a format that the browser does not support.',
+  undecodable: 'This text is larger than 5 MB, or is not valid in its character set. Download the file to read it.',
+  simplified: 'The formatting is simplified, and links are inactive.',
+  narrativeOnly: 'This is the narrative of the sections. The downloaded file also has the header and the coded entries.',
+  omitted: (/** @type {string} */ description) => `[Embedded content not shown${description && `: ${description}`}]`,
+  page: (/** @type {number} */ number, /** @type {number} */ count) => `Page ${number} of ${count}`,
+  previous: 'Previous',
+  next: 'Next',
+  pageText: 'Text of this page',
+  noText: 'This page has no machine-readable text.',
+  pageIncomplete: 'Parts of this page cannot be shown. Download the file to read all of it.',
+};
+
+/** @type {typeof en} */
+const de = {
+  title: 'Dokumente',
+  none: 'Keine Dokumente erfasst.',
+  undated: 'Ohne Datum',
+  open: 'Öffnen',
+  continues: '… (Fortsetzung im Dokument)',
+  superseded: 'Dieses Dokument wurde ersetzt. Lesen Sie stattdessen das aktuelle Dokument.',
+  content: 'Inhalt des Dokuments',
+  document: 'Dokument',
+  section: 'Abschnitt',
+  image: 'Bild',
+  verified: (author, approvers) => `Anhand des Ledgers geprüft. Signiert von ${author}${approvers && `, gegengezeichnet von ${approvers}`}.`,
+  entryVerified: 'Der Eintrag stimmt mit dem Ledger überein. Das gilt nicht für Inhalte, die hier nicht angezeigt werden.',
+  unchecked: 'Dieses Dokument konnte nicht anhand des Ledgers geprüft werden.',
+  mismatch: 'Dieses Dokument stimmt nicht mit dem Ledger überein. Verlassen Sie sich nicht darauf.',
+  unavailable: {
+    altered: 'Die Datei weicht von der signierten Datei ab und wird nicht angezeigt. Informieren Sie Ihre Administration.',
+    malformed: 'Der Inhalt ist kein gültiges Base64 und kann nicht angezeigt werden.',
+    external: 'Der Inhalt ist nicht in dieser Akte gespeichert. Diese Seite lädt ihn nicht von seiner Adresse:',
+    missing: 'Der Inhalt ist nicht in dieser Akte gespeichert.',
+  },
+  downloadOnly: (type) => `Dateien vom Typ ${type} können hier nicht angezeigt werden. Laden Sie die Datei herunter, um sie zu öffnen.`,
+  unreadable: 'Diese Datei kann hier nicht angezeigt werden. Möglicherweise ist sie beschädigt oder passwortgeschützt, oder der Browser unterstützt ihr Format nicht.',
+  undecodable: 'Dieser Text ist größer als 5 MB oder in seinem Zeichensatz ungültig. Laden Sie die Datei herunter, um ihn zu lesen.',
+  simplified: 'Die Formatierung ist vereinfacht, und Links sind deaktiviert.',
+  narrativeOnly: 'Dies ist der Text der Abschnitte. Die heruntergeladene Datei enthält auch den Kopf und die codierten Einträge.',
+  omitted: (description) => `[Eingebetteter Inhalt nicht angezeigt${description && `: ${description}`}]`,
+  page: (number, count) => `Seite ${number} von ${count}`,
+  previous: 'Zurück',
+  next: 'Weiter',
+  pageText: 'Text dieser Seite',
+  noText: 'Diese Seite enthält keinen maschinenlesbaren Text.',
+  pageIncomplete: 'Teile dieser Seite können nicht angezeigt werden. Laden Sie die Datei herunter, um sie vollständig zu lesen.',
+};
+
+export const words = language === 'de' ? de : en;
