@@ -130,6 +130,10 @@ paths:
       responses:
         "200":
           description: The parts of the card that this organization may read.
+          headers:
+            Card-Revision:
+              description: An opaque value for `GET /v1/cards/{card}/changed`.
+              schema: {type: string, pattern: '^[0-9a-f]{64}$'}
           content: {application/json: {schema: {$ref: "#/components/schemas/Card"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -1088,6 +1092,43 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/cards/{card}/changed:
+    parameters: [$ref: "#/components/parameters/Card"]
+    get:
+      operationId: awaitCardChange
+      tags: [Cards]
+      summary: Wait until a card changes
+      description: |
+        Reports whether a card has changed since you read it. A change counts when it is proposed, and again when it is
+        decided. Changes that your token may not see do not count. The response contains no patient data, and the
+        request is not recorded in the audit log.
+      security: [{token: ["cards:read"]}, {token: ["patient/*.read"]}]
+      parameters:
+        - name: since
+          in: query
+          required: true
+          description: The header `Card-Revision` of the response to `GET /v1/cards/{card}`.
+          schema: {type: string, pattern: '^[0-9a-f]{64}$'}
+        - name: Prefer
+          in: header
+          description: With `wait=20`, the service waits for up to 20 seconds for a change. The maximum is 25 seconds.
+          schema: {type: string}
+      responses:
+        "200":
+          description: If `changed` is true, read the card again.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [changed]
+                properties:
+                  changed: {type: boolean}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/cards/{card}/holders:
     parameters: [$ref: "#/components/parameters/Card"]
     get:
@@ -1408,6 +1449,54 @@ paths:
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/NotConfirmed"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/proposals/{change}/signatures:
+    parameters: [$ref: "#/components/parameters/Change"]
+    get:
+      operationId: listSignatures
+      tags: [Proposals]
+      summary: List the organizations that have signed a change
+      description: |
+        Returns the organizations that have approved or refused a change that this organization submitted. The response
+        names neither the card nor any finding, and the request is not recorded in the audit log. For the outcome, read
+        the report of the change.
+      security: [{token: ["cards:write"]}]
+      parameters:
+        - name: Prefer
+          in: header
+          description: With `wait=5`, the service waits for up to 5 seconds for a change that it does not know yet.
+          schema: {type: string}
+      responses:
+        "200":
+          description: The responses so far. Further responses can arrive after the change is final.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [author, final, approvals, refusals, awaiting]
+                properties:
+                  author: {$ref: "#/components/schemas/OrganizationId"}
+                  final: {type: boolean, description: 'Whether the change is committed, rejected or expired.'}
+                  approvals:
+                    type: array
+                    items:
+                      type: object
+                      required: [organization]
+                      properties:
+                        organization: {$ref: "#/components/schemas/OrganizationId"}
+                  refusals:
+                    type: array
+                    items:
+                      type: object
+                      required: [organization]
+                      properties:
+                        organization: {$ref: "#/components/schemas/OrganizationId"}
+                  awaiting: {$ref: "#/components/schemas/Awaiting"}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
   /v1/proposals/{change}:
