@@ -132,6 +132,7 @@
     <playwright.version>1.62.0</playwright.version>
     <postgresql.version>42.7.14</postgresql.version>
     <progressbar.version>0.10.2</progressbar.version>
+    <pdfjs.version>5.4.624</pdfjs.version>
     <qr-creator.version>1.0.0</qr-creator.version>
     <rocksdb.version>10.1.3</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -550,6 +551,11 @@
           <groupId>org.webjars.npm</groupId>
           <artifactId>js-sha3</artifactId>
           <version>${js-sha3.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>pdfjs-dist</artifactId>
+          <version>${pdfjs.version}</version>
         </dependency>
         <dependency>
           <groupId>org.webjars.npm</groupId>

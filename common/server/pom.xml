@@ -38,6 +38,10 @@
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>
+      <artifactId>pdfjs-dist</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
       <artifactId>qr-creator</artifactId>
     </dependency>
     <dependency>

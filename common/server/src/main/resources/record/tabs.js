@@ -6,16 +6,15 @@ import { resultsTab } from './chart/results-tab.js';
 import { summaryTab } from './chart/summary.js';
 import { visitsTab } from './chart/visits.js';
 import { consentPart } from './consent.js';
+import { DOCUMENT_TYPES, documentsTab } from './documents/tab.js';
 import { emergencyHistoryPart } from './emergency-history.js';
-import { item } from './entry.js';
 import { historyPart } from './history.js';
-import { list, onScreen, part } from './parts.js';
+import { onScreen } from './parts.js';
 import { mayRead } from './permissions.js';
 import { refusedPart, waitingPart } from './proposals.js';
 import { readsPart } from './reads.js';
 import { restrictedEntriesPart } from './restricted-entries.js';
 import { sharingPart } from './sharing.js';
-import { words } from './words.js';
 
 /** @typedef {import('./view.js').View} View */
 
@@ -32,9 +31,6 @@ const reads = (section, ...types) => ({ record, claims }) => !record.isErased &&
 
 /** @type {(view: View) => boolean} */
 const hasSummary = ({ record }) => !record.isErased && record.reads('medical');
-
-/** @type {(view: View, title: string, type: string) => unknown} */
-const entriesPart = (view, title, type) => part(title, list(view.record.of(type), (/** @type {import('./view.js').Entry} */ each) => item(each, view), words.noneShown));
 
 /**
  * The access log needs access to the whole record.
@@ -63,7 +59,7 @@ export const TABS = [
   { id: 'summary', isShown: hasSummary, render: summaryTab },
   { id: 'results', isShown: reads('medical', 'Observation', 'DiagnosticReport'), render: resultsTab },
   { id: 'medications', isShown: reads('medical', 'MedicationRequest', 'MedicationStatement'), render: medicationsTab },
-  { id: 'documents', isShown: reads('medical', 'DocumentReference'), render: (view) => entriesPart(view, words.tabs.documents, 'DocumentReference') },
+  { id: 'documents', isShown: reads('medical', ...DOCUMENT_TYPES), render: documentsTab },
   { id: 'visits', isShown: reads('medical', 'Encounter', 'Appointment'), render: visitsTab },
   { id: 'billing', isShown: reads('billing', 'Claim', 'ClaimResponse', 'ExplanationOfBenefit', 'PaymentNotice'), render: (view) => [billingTab(view), !hasSummary(view) && onScreen(otherEntriesPart(view))] },
   { id: 'sharing', isShown: (view) => !view.isLimited || mayRead(view.claims, 'Consent'), render: sharing },

@@ -344,10 +344,8 @@ const en = {
   linkHolder: 'Decision about another record',
   original: {
     title: 'Original message or document',
-    document: 'Content of the document',
     download: (name) => `Download: ${name}`,
     excerpt: 'The parts about other patients were removed from this message.',
-    missing: 'The content is not stored in this record.',
   },
   differs: 'differs',
   decideSame: 'Same person',
@@ -744,10 +742,8 @@ const de = {
   linkHolder: 'Entscheidung über eine andere Akte',
   original: {
     title: 'Originalnachricht oder Originaldokument',
-    document: 'Inhalt des Dokuments',
     download: (name) => `Herunterladen: ${name}`,
     excerpt: 'Die Teile über andere Patienten wurden aus dieser Nachricht entfernt.',
-    missing: 'Der Inhalt ist nicht in dieser Akte gespeichert.',
   },
   differs: 'weicht ab',
   decideSame: 'Dieselbe Person',

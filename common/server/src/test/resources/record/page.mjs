@@ -16,10 +16,11 @@ import { effect } from './consent.js';
 import { queryPatient } from './demographics.js';
 import { differences, story } from './difference.js';
 import { compare } from './duplicates.js';
+import { decodeText } from './documents/formats.js';
 import { corrected, values } from './edit.js';
 import { cardIn, lacks } from './emergency.js';
 import { linkedOthers, people } from './find.js';
-import { findOriginal, textOf } from './original.js';
+import { findOriginal } from './original.js';
 import { date, invalidDate, searches } from './patient-query.js';
 import { mayWriteConsents } from './permissions.js';
 import { formatQuantity } from './reading/datatypes.js';
@@ -322,6 +323,6 @@ test('an entry finds its original in either direction, and raw messages are in n
 });
 
 test('an original is decoded in its own character set, or not at all', () => {
-  const text = (contentType) => textOf({ contentType, bytes: Uint8Array.of(0xfc, 13, 65) });
+  const text = (contentType) => decodeText({ contentType, bytes: Uint8Array.of(0xfc, 13, 65) });
   assert.deepEqual(['x-application/hl7-v2+er7; charset=windows-1252', 'text/plain', 'application/pdf'].map(text), ['ü\nA', null, null]);
 });

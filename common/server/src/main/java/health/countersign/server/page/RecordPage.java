@@ -71,6 +71,7 @@ public final class RecordPage {
         router.get("/record").handler(context -> redirect(context, "record/"));
         router.get("/record/settings.json").handler(ApiResponse.json(200, settings.toBuffer())::send);
         router.get("/record/:file").handler(context -> files.send(context, context.pathParam("file")));
+        router.get("/record/pdfjs/:file").blockingHandler(PdfViewerFiles::send, false);
         router.get("/record/:folder/:file")
                 .handler(context -> files.send(context, context.pathParam("folder") + "/" + context.pathParam("file")));
     }

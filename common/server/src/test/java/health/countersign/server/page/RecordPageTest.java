@@ -87,6 +87,22 @@ class RecordPageTest {
     }
 
     @Test
+    void modulesWriteEntriesAndReadDocuments() throws Exception {
+        assertThat(NodeJsModuleRunner.withVerifier(directory, "editing.mjs").run("editing.mjs", List.of()))
+                .contains("fail 0");
+    }
+
+    @Test
+    void servesThePdfViewer(Vertx vertx) throws Exception {
+        serve(vertx, Optional.empty());
+
+        assertThat(get("/record/pdfjs/pdf.worker.js").getHeader("content-type")).startsWith("text/javascript");
+        assertThat(get("/record/pdfjs/FoxitSymbol.pfb").body().length()).isPositive();
+        assertThat(await(client.get("/record/pdfjs/package.json").send()).statusCode())
+                .isEqualTo(404);
+    }
+
+    @Test
     void modulesInterpretPrivacyChoices() throws Exception {
         assertThat(NodeJsModuleRunner.withVerifier(directory, "privacy.mjs").run("privacy.mjs", List.of()))
                 .contains("fail 0");
