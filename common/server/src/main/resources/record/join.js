@@ -1,6 +1,6 @@
 // Sends the decision whether two cards are one person, and offers it for people who were found.
 
-import { reasons } from './change.js';
+import { follow } from './change.js';
 import { el } from './element.js';
 import { button, failure } from './parts.js';
 import { words } from './words.js';
@@ -19,12 +19,16 @@ export async function decide({ server, consortium }, cards, decision, place) {
   place.replaceChildren(el('p', { role: 'status' }, words.saving));
   try {
     const { changes } = await server.ask('/v1/possible-duplicates/decisions', { method: 'POST', body: { cards, decision } });
-    const reports = await Promise.all(changes.map((change) => server.ask(`/v1/proposals/${change}`, { headers: { prefer: 'wait=20' } })));
-    const lost = reports.find((each) => each.state === 'rejected' || each.state === 'expired');
-    if (lost) return fail(el('p', {}, words.outcomes[lost.outcome?.code]), reasons(lost, consortium));
-    const isCommitted = reports.every((each) => each.state === 'committed');
-    place.replaceChildren(el('p', { role: 'status' }, isCommitted ? words.saved : words.consentWaits));
-    return isCommitted ? 'committed' : 'waiting';
+    const places = changes.map(() => el('div', { class: 'outcome' }));
+    place.replaceChildren(...places.length ? places : [el('p', { role: 'status' }, words.saved)]);
+    const outcomes = await Promise.all(changes.map((change, index) => new Promise((resolve) => {
+      follow(places[index], { server, consortium }, change, () => resolve('pending')).then(resolve);
+    })));
+    if (outcomes.includes('refused')) {
+      place.prepend(el('p', { class: 'alarm' }, words.decisionFailed));
+      return 'failed';
+    }
+    return outcomes.includes('pending') ? 'waiting' : 'committed';
   } catch (problem) {
     return fail(problem.detail ? el('p', { lang: 'en' }, problem.detail) : el('p', {}, problem.message));
   }

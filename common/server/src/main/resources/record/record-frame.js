@@ -1,6 +1,7 @@
 // The frame around an open record: the patient banner, the tab bar and the selected tab.
 
 import { banner } from './chart/banner.js';
+import { LiveUpdater } from './editing/live.js';
 import { el } from './element.js';
 import { scopeNotice } from './limited-record.js';
 import { paperPart } from './paper.js';
@@ -75,6 +76,7 @@ export class RecordFrame {
   /** Holds the notices that outlast a redraw. */
   #notices = el('div', { class: 'notices' });
   #refreshFailure = el('div', { class: 'notices refresh-failure' });
+  #live = new LiveUpdater();
   #printCopy = el('div', { class: 'print-only' });
   #bannerSize = new ResizeObserver(([{ target }]) => document.documentElement.style.setProperty('--banner-height', `${target.getBoundingClientRect().height}px`));
   /** Numbers the reads, so that a slow response cannot replace a newer one. */
@@ -155,7 +157,8 @@ export class RecordFrame {
   async #display(view, tabs, isFirst) {
     this.#refreshFailure.replaceChildren();
     this.#printCopy.replaceChildren();
-    const nodes = [this.#notices, this.#refreshFailure, banner(view), verificationAlert(view), scopeNotice(view), tabs.bar, tabs.content, this.#printCopy, paperPart(view)]
+    this.#live.watch(view);
+    const nodes = [this.#notices, this.#refreshFailure, banner(view), verificationAlert(view), scopeNotice(view), tabs.bar, tabs.content, this.#printCopy, this.#live.element, paperPart(view)]
       .flat(Infinity).filter(Boolean);
     if (isFirst) {
       this.#main.replaceChildren(...nodes);
