@@ -78,3 +78,6 @@ if (response?.ok) {
   byId('problem').textContent = "To see the links, open the complete address that 'countersign up' printed.";
   byId('problem').hidden = false;
 }
+
+// The empty export marks this file as a module for the type checker.
+export {};
