@@ -301,6 +301,13 @@ Entry:
       description: For a claim that was replaced, a reference to the claim that replaced it.
       example: Claim/17-corrected
     claimState: {$ref: "#/components/schemas/ClaimState"}
+    claimPaid:
+      description: The payments for a claim, less reversals and refunds. Present exactly if `claimState` is.
+      type: object
+      required: [value]
+      properties:
+        value: {type: number}
+        currency: {type: string, description: The ISO 4217 code. Missing if the claim states no currency.}
     effect:
       type: string
       enum: [enforced, recorded-not-enforced]

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Section;
 import health.countersign.fhir.claim.ClaimAccount;
 import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.fhir.claim.Payer;
@@ -18,14 +17,11 @@ import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.view.PatientNameReader;
-import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
-import health.countersign.store.ledger.MissingContentTable;
-import health.countersign.store.ledger.PartialCardTable;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -69,7 +65,6 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
         if (claims.entries().isEmpty()) {
             return List.of();
         }
-        boolean isComplete = claims.isComplete() && !lacksEntries(card);
         List<JsonNode> elsewhere = unresolvedOnLinkedCards(card);
         List<ObjectNode> rows = new ArrayList<>();
         for (JsonNode claim : claims.index().claims()) {
@@ -82,7 +77,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                     .ifPresent(account -> {
                         boolean isReferencedElsewhere =
                                 elsewhere.stream().anyMatch(reference -> refersTo(reference, entry, claim));
-                        ObjectNode row = row(entry, claim, date, isComplete && !isReferencedElsewhere)
+                        ObjectNode row = row(entry, claim, date, claims.isComplete() && !isReferencedElsewhere)
                                 .put("claim", "Claim/" + entry.name())
                                 .put("payer", payer(card, claim))
                                 .put("payerMember", payerMember(card, claim));
@@ -166,7 +161,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
         boolean isComplete = true;
         for (CardId linked : new LinkedCardFinder(resources).of(card)) {
             CardClaims claims = CardClaims.of(access, linked);
-            isComplete &= claims.isComplete() && !lacksEntries(linked);
+            isComplete &= claims.isComplete();
             billedVisits(claims.index())
                     .filter(visit -> linked.equals(card) || visit.mayReferToAnotherCard())
                     .forEach(visit -> billed.add(visit.id()));
@@ -214,18 +209,6 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                 .put("date", date.toString())
                 .put("age", ChronoUnit.DAYS.between(date, today))
                 .put("incomplete", !isComplete);
-    }
-
-    /** Returns whether this organization has not received some entries of a card, or billing data has been erased. */
-    private boolean lacksEntries(CardId card) {
-        SqlSession session = access.session();
-        return !new MissingContentTable(session).of(card).isEmpty()
-                || new PartialCardTable(session)
-                        .of(card).stream().anyMatch(cause -> cause != PartialCardTable.Cause.READER_ONLY)
-                || new ErasureTable(session)
-                        .of(card).stream()
-                                .map(ErasureTable.LatestErasure::section)
-                                .anyMatch(section -> section == Section.BILLING || section == Section.INSURANCE);
     }
 
     /** Returns the day as it was recorded. Without a full date, returns the day on which the entry arrived. */

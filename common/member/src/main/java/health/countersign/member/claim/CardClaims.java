@@ -2,13 +2,18 @@ package health.countersign.member.claim;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Section;
+import health.countersign.fhir.claim.ClaimAccount;
 import health.countersign.fhir.claim.ClaimIndex;
-import health.countersign.fhir.claim.ClaimState;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.rule.ClaimReplacementFinder;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.PartialCardTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,7 +25,7 @@ import java.util.Map;
  *
  * @param entries the claims that the caller may read, by their id on the card
  * @param replacements the id of each replaced claim, mapped to the id of its replacement
- * @param isComplete whether the caller may read all related entries that this organization has
+ * @param isComplete whether this organization has all related entries, and the caller may read them
  */
 public record CardClaims(
         Map<String, CurrentResourceVersion> entries,
@@ -44,16 +49,27 @@ public record CardClaims(
             }
         });
         Map<String, String> replacements = ClaimReplacementFinder.findAmong(trees);
-        return new CardClaims(
-                claims, new ClaimIndex(trees, replacements.keySet()), replacements, trees.size() == stored.size());
+        boolean isComplete = trees.size() == stored.size() && !lacksEntries(access.session(), card);
+        return new CardClaims(claims, new ClaimIndex(trees, replacements.keySet()), replacements, isComplete);
     }
 
-    /** Returns the state of each claim by its id. Returns no states if hidden entries could make them wrong. */
-    public Map<String, ClaimState> states() {
-        Map<String, ClaimState> states = new HashMap<>();
+    /** Returns whether this organization has not received some entries of a card, or billing data has been erased. */
+    private static boolean lacksEntries(SqlSession session, CardId card) {
+        return !new MissingContentTable(session).of(card).isEmpty()
+                || new PartialCardTable(session)
+                        .of(card).stream().anyMatch(cause -> cause != PartialCardTable.Cause.READER_ONLY)
+                || new ErasureTable(session)
+                        .of(card).stream()
+                                .map(ErasureTable.LatestErasure::section)
+                                .anyMatch(section -> section == Section.BILLING || section == Section.INSURANCE);
+    }
+
+    /** Returns the account of each claim by its id. Returns none if hidden or missing entries could make them wrong. */
+    public Map<String, ClaimAccount> accounts() {
+        Map<String, ClaimAccount> accounts = new HashMap<>();
         index.claims()
                 .forEach(claim -> index.account(claim)
-                        .ifPresent(account -> states.put(claim.path("id").asText(), account.state())));
-        return isComplete ? states : Map.of();
+                        .ifPresent(account -> accounts.put(claim.path("id").asText(), account)));
+        return isComplete ? accounts : Map.of();
     }
 }

@@ -11,6 +11,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
+import health.countersign.fhir.claim.ClaimAccount;
 import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ConsentEffect;
@@ -182,12 +183,20 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
         }
         CardClaims claims = CardClaims.of(access, card);
         if (self.reads(Section.INSURANCE) && ClaimIndex.TYPES.stream().allMatch(type -> access.allows(type, card))) {
-            claims.states()
-                    .forEach((id, state) -> fields.put(id, JSON.objectNode().put("claimState", state.wire())));
+            claims.accounts().forEach((id, account) -> fields.put(id, accountFields(account)));
         }
         claims.replacements()
                 .forEach((id, later) ->
                         fields.computeIfAbsent(id, first -> JSON.objectNode()).put("replacedBy", CLAIM + "/" + later));
+        return fields;
+    }
+
+    private static ObjectNode accountFields(ClaimAccount account) {
+        ObjectNode fields = JSON.objectNode().put("claimState", account.state().wire());
+        ObjectNode paid = fields.putObject("claimPaid").put("value", account.paid());
+        if (!account.currency().isEmpty()) {
+            paid.put("currency", account.currency());
+        }
         return fields;
     }
 

@@ -2,6 +2,7 @@ package health.countersign.member.restriction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
@@ -10,11 +11,17 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.claim.BillingReport;
 import health.countersign.member.claim.ReceivableList;
 import health.countersign.member.erasure.ErasureFixture;
+import health.countersign.member.view.CardJsonRenderer;
+import health.countersign.member.view.FindingCatalog;
+import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.ResourceRepository;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the reports on receivables and unbilled visits show to each organization. */
@@ -120,6 +127,19 @@ class BillingReportTest extends ClaimTestBase {
     }
 
     @Test
+    void cardShowsStateAndAmountPaidUntilTheResponsesAreErased() {
+        open(A, B, OFFICE, INSURER);
+        write(OFFICE, bill("c1", INSURER));
+        assertThat(claimOnCard()).isEqualTo("submitted 0 USD");
+        write(INSURER, PAID);
+        assertThat(claimOnCard()).isEqualTo("paid 100 USD");
+
+        ErasureFixture.erase(consortium, INSURER, card, Section.INSURANCE);
+
+        assertThat(claimOnCard()).isEmpty();
+    }
+
+    @Test
     void erasingMedicalEntriesDoesNotAffectReceivables() {
         open(A, B, OFFICE, INSURER);
         write(A, VISIT);
@@ -167,6 +187,21 @@ class BillingReportTest extends ClaimTestBase {
         return rows(organization, report -> report.receivables(of, ReceivableList.ALL, 30)).stream()
                 .map(row -> row.path("number").asText() + " " + describe(row, "state"))
                 .toList();
+    }
+
+    private String claimOnCard() {
+        InMemoryConsortium.MemberNode node = member(OFFICE);
+        CardJsonRenderer renderer = new CardJsonRenderer(
+                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
+        JsonNode claim = node.read(session -> renderer.card(node.staffAccess(session), card))
+                .orElseThrow()
+                .at("/sections/billing/entries/0");
+        assertThat(claim.path("id").asText()).isEqualTo("c1");
+        return Stream.of("/claimState", "/claimPaid/value", "/claimPaid/currency")
+                .map(claim::at)
+                .filter(JsonNode::isValueNode)
+                .map(value -> value.isNumber() ? String.valueOf(value.intValue()) : value.asText())
+                .collect(Collectors.joining(" "));
     }
 
     private List<String> unbilledVisits(CardId of) {
