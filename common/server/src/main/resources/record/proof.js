@@ -1,5 +1,6 @@
 // Shows what the browser finds when it checks entries against the ledger. Nobody's word counts, this service's included.
 
+import { verifyDirectoryMedications } from './directory-proof.js';
 import { el } from './element.js';
 import { button, failure, quiet } from './parts.js';
 import { ProofDisclosureTracker } from './proof-disclosure.js';
@@ -130,14 +131,17 @@ export const checkRecord = (view, isRequired) => check(words.checkAll, async (pr
     if (found.missing) numbered.push(found.missing);
     else others.push(card);
   }
+  const directory = await verifyDirectoryMedications(view);
+  results.push(...directory.checked);
   const checked = results.filter(({ entry }) => !disclosure.cannotCheck(entry));
+  const undisclosed = results.length - checked.length + directory.withheld;
   const wrong = checked.filter(({ steps }) => !isRight(steps));
   // That nothing is missing is said only if it is known of all cards.
   const tells = !others.length || numbered.some((each) => each.gaps || each.hidden.length);
   return [
     checked.length > 0 && (wrong.length === 0 ? verdict(true, words.allRight(checked.length)) : verdict(false, words.someWrong(wrong.length, checked.length),
       el('ul', {}, wrong.map(({ entry, steps }) => el('li', {}, el('strong', {}, view.record.title(entry)), shown(steps, view.consortium)))))),
-    checked.length < results.length && unchecked(words.notDisclosed(results.length - checked.length)),
+    undisclosed > 0 && unchecked(words.notDisclosed(undisclosed)),
     view.record.unconfirmed.length > 0 && unchecked(words.pendingNotChecked(view.record.unconfirmed.length)),
     mayLackEntries(view.record) && unchecked(words.incompleteNotChecked),
     ...erasures(erased, view),

@@ -64,6 +64,9 @@ export class Record {
     this.entries = newestFirst(all('entries'));
     this.unconfirmed = all('unconfirmed');
     [...this.unconfirmed, ...this.entries].forEach((entry) => this.#byName.set(`${entry.card} ${entry.id}`, entry).set(`${entry.card} ${entry.type}/${entry.id}`, entry));
+    /** The entries of provider directories to which the record refers, by their reference. */
+    this.directory = new Map(cards.flatMap((card) => card.directory ?? []).map((entry) => [entry.reference, entry]));
+    this.directory.forEach((entry) => this.#byName.set(`${entry.card} ${entry.type}/${entry.id}`, entry));
     this.#standing = group(this.entries.filter((each) => !isEnteredInError(each.resource) && !isRawMessage(each.resource) && !isLinkHolder(each.resource)), (each) => each.type);
     /** The time for which the entries are read, in milliseconds since the epoch. */
     this.now = Date.now();
@@ -93,7 +96,7 @@ export class Record {
   get types() { return [...this.#standing.keys()]; }
 
   /** The entry that another one refers to. */
-  target(entry, reference) { return this.#byName.get(`${entry.card} ${target(reference)}`); }
+  target(entry, reference) { return this.#byName.get(`${entry.card} ${target(reference)}`) ?? this.directory.get(target(reference)); }
 
   /**
    * Returns the text that a clinician reads for an entry, or for an earlier or a proposed version of it.

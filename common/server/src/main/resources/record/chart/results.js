@@ -4,6 +4,7 @@ import { addButton } from '../editing/actions.js';
 import { el } from '../element.js';
 import { name, notes } from '../entry.js';
 import { table } from '../parts.js';
+import { haveSameUnit } from '../reading/datatypes.js';
 import { join } from '../reading/json.js';
 import { categoryOf, formatReferenceRanges, formatResult, formatResultTime, groupResults, interpretResult } from '../reading/observation.js';
 import { clinicalDate, formatDate } from '../reading/time.js';
@@ -42,10 +43,23 @@ export function resultValue({ resource }, { record }) {
   return el('div', { class: join(' ', ['result', severity]) }, shown, text && [' ', el('span', { class: 'flag' }, text)]);
 }
 
-/** @type {(entry: Entry, view: View) => HTMLElement} */
-function earlierValue(entry, { record }) {
+/**
+ * Returns the tests whose latest result is critical, for the top of the summary.
+ *
+ * @param {View} view
+ */
+export function criticalResults(view) {
+  const critical = resultSeries(view.record).filter(({ severity }) => severity === 'critical');
+  return critical.length > 0 && el('div', { class: 'alarm warning critical-results' }, el('h2', {}, labels.criticalResults), el('ul', {}, critical.map(({ latest }) => el('li', {},
+    name(latest, view), `: ${join(', ', [formatResult(latest.resource), interpretResult(latest.resource, view.record.subject).text, formatResultTime(latest.resource)])}`))));
+}
+
+/** @type {(entry: Entry, latest: Entry, view: View) => HTMLElement} */
+function earlierValue(entry, latest, { record }) {
+  const quantities = [entry, latest].map(({ resource }) => resource.valueQuantity);
+  const hasOtherUnit = quantities.every(Boolean) && !haveSameUnit(quantities[0], quantities[1]);
   const { text, severity } = interpretResult(entry.resource, record.subject);
-  const remarks = join(', ', [severity && text, ...record.read(entry).labels, formatDate(clinicalDate(entry.resource)) || labels.undated]);
+  const remarks = join(', ', [hasOtherUnit && labels.otherUnit, severity && text, ...record.read(entry).labels, formatDate(clinicalDate(entry.resource)) || labels.undated]);
   return el('li', { class: severity ?? '' }, el('span', { class: 'value' }, formatResult(entry.resource)), ` (${remarks})`);
 }
 
@@ -61,7 +75,7 @@ function row(series, view, historyButton) {
       newer && el('small', { class: 'remark' }, labels.otherResult(formatResultTime(entries[0].resource), join(', ', [...newer.labels, formatResult(entries[0].resource)])))],
     formatResultTime(latest.resource) || labels.undated,
     formatReferenceRanges(latest.resource),
-    [shown.length > 0 && el('ul', { class: 'earlier' }, shown.map((each) => earlierValue(each, view))),
+    [shown.length > 0 && el('ul', { class: 'earlier' }, shown.map((each) => earlierValue(each, latest, view))),
       earlier.length > shown.length && el('small', {}, labels.moreValues(earlier.length - shown.length))],
   ];
 }

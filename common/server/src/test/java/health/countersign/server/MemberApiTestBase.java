@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
@@ -246,10 +247,16 @@ abstract class MemberApiTestBase {
 
     /** Adopts the first amendment to the consortium document, and waits until it is in effect at every member. */
     static void amend() throws Exception {
+        amend(builder -> {});
+    }
+
+    /** Makes the first amendment with further changes, such as enabling all protocol features. */
+    static void amend(Consumer<AmendmentBuilder> changes) throws Exception {
         ConsortiumHistory history =
                 ConsortiumHistory.of(consortium.foundingResult.consortium(), List.of(), Ed25519.preferred());
-        AmendmentFile file =
-                new AmendmentFile(history, new AmendmentBuilder(history.latest()).build(), Optional.empty());
+        AmendmentBuilder builder = new AmendmentBuilder(history.latest());
+        changes.accept(builder);
+        AmendmentFile file = new AmendmentFile(history, builder.build(), Optional.empty());
         for (OrganizationId member : history.latest().members()) {
             Path offline = directory.resolve("consortium/offline").resolve(member.value());
             file = new OfflineAmendmentSigner(member, offline, Ed25519.preferred()).sign(file);

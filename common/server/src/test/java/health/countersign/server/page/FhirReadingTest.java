@@ -2,6 +2,7 @@ package health.countersign.server.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.processes.SampleDataLocator;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,11 @@ class FhirReadingTest {
     @Test
     void readsEveryExampleAsExpected() throws Exception {
         assertThat(run("reading.mjs", READINGS)).contains("fail 0");
+    }
+
+    @Test
+    void detailsReachEveryElementOfTheSamples() throws Exception {
+        assertThat(run("elements.mjs", SampleDataLocator.sharedPath("samples"))).contains("fail 0");
     }
 
     private String run(String script, Path input) throws Exception {
