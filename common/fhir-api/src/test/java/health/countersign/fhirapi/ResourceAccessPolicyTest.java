@@ -98,6 +98,19 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                 .allSatisfy(path -> assertFails(404, () -> fhir(caller, "Observation/smoker" + path)));
     }
 
+    @Test
+    void everythingNeedsNoPatientScopeOnlyForThePatientOfTheToken() {
+        writeTwoCategories();
+        OrganizationId at = new OrganizationId(A);
+        Set<String> scopes = Set.of("patient/Observation.rs?category=laboratory");
+        String path = "Patient/p1/$everything";
+
+        assertThat(ids(new Caller(at, scopes, "app", Optional.of("p1")), path)).containsExactly("lab");
+        assertFails(403, () -> fhir(new Caller(at, scopes, "app", Optional.of("p2")), path));
+        assertFails(403, () -> fhir(new Caller(at, Set.of("patient/Consent.cu"), "app", Optional.of("p1")), path));
+        assertFails(403, () -> fhir(staff(A, LAB_SCOPE), path));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"unknown=1", "category", "category=", "category:not=x", "patient=p1", "category=laboratory&x=1"})

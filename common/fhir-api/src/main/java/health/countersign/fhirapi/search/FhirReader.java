@@ -13,6 +13,8 @@ import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -242,8 +244,8 @@ public final class FhirReader {
 
     /** Runs {@code $everything}: returns a page of all resources of a patient that the caller may read. */
     public Page everything(String patient, Set<String> types, long since, PageRequest page, String query) {
-        Set<CardId> cards = new LinkedCardFinder(resources)
-                .of(requireResource("Patient", patient).card());
+        Set<CardId> cards =
+                new LinkedCardFinder(resources).of(patientOfEverything(patient).card());
         if (!types.isEmpty() && types.stream().noneMatch(searchVisibility::reads)) {
             types.forEach(searchVisibility::require);
         }
@@ -251,6 +253,20 @@ public final class FhirReader {
                 new ResourceSearch(resources, access, searchVisibility, baseUrl).everything(cards, types, since, page);
         Query request = new Query("Patient/" + patient + "/$everything?", query, List.of(), "$everything");
         return page(searchResult, page, request, warningFinder.of(cards, types));
+    }
+
+    /**
+     * Returns the Patient whose resources {@code $everything} lists. A token's own patient needs no scope for Patient
+     * resources, because the token already names that patient and the results are filtered by its scopes.
+     */
+    private CurrentResourceVersion patientOfEverything(String patient) {
+        Caller caller = access.caller();
+        if (!caller.patients().contains(patient)
+                || caller.resourceScopes(SmartScopeOperation.SEARCH).isEmpty()) {
+            return requireResource("Patient", patient);
+        }
+        searchVisibility.require("Patient");
+        return resources.find("Patient", patient).filter(access::isVisible).orElseThrow(Problems::notFound);
     }
 
     /**
