@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * A real Keycloak server that listens on the loopback address, together with a client for its admin API. Keycloak is
@@ -37,8 +38,15 @@ final class KeycloakServer implements AutoCloseable {
 
     /** Installs Keycloak in an empty directory and starts it. Call {@link #awaitReady} before any request. */
     KeycloakServer(Path directory) {
+        this(directory, home -> {});
+    }
+
+    /** Installs Keycloak, passes its home directory to {@code configure}, and then starts it. */
+    KeycloakServer(Path directory, Consumer<Path> configure) {
+        Path home = install(directory);
+        configure.accept(home);
         List<String> command = List.of(
-                install(directory).resolve("bin/kc.sh").toString(),
+                home.resolve("bin/kc.sh").toString(),
                 "start-dev",
                 "--db=dev-mem",
                 "--http-host=127.0.0.1",
@@ -99,6 +107,11 @@ final class KeycloakServer implements AutoCloseable {
                 .firstValue("location")
                 .map(location -> location.substring(location.lastIndexOf('/') + 1))
                 .orElse("");
+    }
+
+    /** Replaces the JSON at a path below {@code /admin/realms}. */
+    void put(String path, Object body) {
+        send(adminRequest(path).PUT(BodyPublishers.ofString(Json.encode(body))));
     }
 
     private HttpRequest.Builder adminRequest(String path) {
