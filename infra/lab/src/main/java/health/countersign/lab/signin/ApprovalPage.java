@@ -19,7 +19,7 @@ final class ApprovalPage {
             <link rel="stylesheet" href="/colors.css">
             <link rel="stylesheet" href="/approval.css">
             <main>
-            <h1>Allow %s to access records at %s?</h1>
+            <h1>Allow %s to access records at <span class="nowrap">%s</span>?</h1>
             <p class="quiet">This sign-in is for local evaluation, so it asks for no password.</p>
             <h2>Requested scopes</h2>
             <ul>%s</ul>
@@ -77,16 +77,19 @@ final class ApprovalPage {
     private static String patients(List<Person> patients, String search) {
         String choices = patients.stream()
                 .map(patient -> "<label><input type=\"radio\" name=\"patient\" value=\"%s\" required> %s%s</label>"
-                        .formatted(
-                                escapeHtml4(patient.subject()),
-                                escapeHtml4(patient.name()),
-                                patient.birthDate().isEmpty() ? "" : ", born " + escapeHtml4(patient.birthDate())))
+                        .formatted(escapeHtml4(patient.subject()), escapeHtml4(patient.name()), birthDate(patient)))
                 .collect(Collectors.joining("\n"));
         String limit = patients.size() < PersonLookup.MAX_RESULTS
                 ? ""
                 : "Only the first %d patients are shown. Search by name to find others.".formatted(patients.size());
         return PATIENTS_TEMPLATE.formatted(
                 escapeHtml4(search), choices, patients.isEmpty() ? "No patients found." : limit);
+    }
+
+    private static String birthDate(Person patient) {
+        return patient.birthDate().isEmpty()
+                ? ""
+                : ", <span class=\"nowrap\">born %s</span>".formatted(escapeHtml4(patient.birthDate()));
     }
 
     private static String users(Approval approval) {

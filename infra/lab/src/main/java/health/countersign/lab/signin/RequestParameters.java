@@ -25,6 +25,6 @@ record RequestParameters(MultiMap values) {
 
     /** Returns the requested scopes, in their order and without duplicates. */
     List<String> scopes() {
-        return Stream.of(required("scope").strip().split("\\s+")).distinct().toList();
+        return Stream.of(required("scope").strip().split("\\s+", -1)).distinct().toList();
     }
 }
