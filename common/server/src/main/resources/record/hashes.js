@@ -62,6 +62,13 @@ const leafHash = ([random, value]) => {
   return Array.from(random.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 };
 
+/**
+ * Replaces a Merkle leaf by its hash, which hides the value and keeps the commitment verifiable.
+ *
+ * @type {(leaf: string[]) => string[]}
+ */
+export const maskLeaf = (leaf) => [hex(leafHash(leaf))];
+
 /** What a header commits to that has these leaves, pairs of random and value (RFC 6962). */
 export const commitment = (leaves) => {
   const root = (hashes) => {

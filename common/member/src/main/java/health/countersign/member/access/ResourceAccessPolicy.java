@@ -205,7 +205,12 @@ public final class ResourceAccessPolicy {
 
     /** Returns whether the scopes cover only some types or resources of a card. */
     public boolean isScopeLimited(CardId card) {
-        return !scopes.coversAll(SmartScope.ANY, card);
+        return isScopeLimited(SmartScope.ANY, card);
+    }
+
+    /** Returns whether the scopes cover none or only some of a card's resources of a type. */
+    public boolean isScopeLimited(String type, CardId card) {
+        return !scopes.coversAll(type, card);
     }
 
     /** Returns why a card is locked for this caller, or empty if it is not. */
