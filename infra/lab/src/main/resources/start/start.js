@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{name: string, topic: string, description: string, tab: string, viewer: string, link: string}} Patient
- * @typedef {{name: string, roles: string[], fhir: string, link: string}} Organization
+ * @typedef {{name: string, roles: string[], link: string}} Organization
  * @typedef {object} Links
  * @property {Patient[]} patients
  * @property {Organization[]} organizations

@@ -65,7 +65,6 @@ final class StartPageLinks {
         return new JsonObject()
                 .put("name", organization.name())
                 .put("roles", new JsonArray(roles))
-                .put("fhir", local.addresses().services().get(organization.id()) + "/fhir")
                 .put("link", local.page(organization.id()).toString());
     }
 

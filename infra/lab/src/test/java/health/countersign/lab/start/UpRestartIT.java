@@ -1,0 +1,35 @@
+package health.countersign.lab.start;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import health.countersign.platform.http.Chromium;
+import health.countersign.processes.LongRunning;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Starts one directory without and then with {@code --samples}. */
+@LongRunning
+class UpRestartIT {
+    @Test
+    void samplesAreOptionalAndCanBeAddedLater(@TempDir Path directory) throws IOException {
+        try (Chromium chromium = Chromium.start()) {
+            try (UpFixture up = UpFixture.start(directory)) {
+                Page start = up.openStartPage(chromium, Chromium.NARROW);
+                assertThat(start.locator("#no-patients")).isVisible();
+                assertThat(Chromium.a11yViolations(start)).isEmpty();
+                assertThat(UpFixture.follow(start, "Dashboard").locator("#empty"))
+                        .containsText("all is quiet");
+                assertThat(up.process().output()).doesNotContain("No browser");
+            }
+            try (UpFixture up = UpFixture.start(directory, "--samples", "--gateway", "clinic")) {
+                assertThat(up.openStartPage(chromium, Chromium.WIDE).locator(".patient"))
+                        .hasCount(5);
+                assertThat(up.process().output()).contains("needs the option --gateway hospital-a");
+            }
+        }
+    }
+}
