@@ -38,7 +38,7 @@ final class StartPageLinks {
                         new JsonArray(links.organizations.stream()
                                 .map(links::describe)
                                 .toList()))
-                .put("workLists", local.page(main, "worklists").toString())
+                .put("workLists", local.page(main, "worklists=messages").toString())
                 .put("dashboard", local.dashboard(main).toString())
                 .put("api", local.addresses().services().get(main) + "/docs")
                 .put("directory", local.files().directory().toString());

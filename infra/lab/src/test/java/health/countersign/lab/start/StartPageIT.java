@@ -71,6 +71,7 @@ class StartPageIT {
         "Priya Raman, Denied",
         "Jonathan Whitfield, Compare the records",
         "Sofia Brandvold, Counseling for anxiety",
+        "Work lists, The birth dates differ",
         "Dashboard, as Hospital A",
         "API reference, /v1/cards"
     })
