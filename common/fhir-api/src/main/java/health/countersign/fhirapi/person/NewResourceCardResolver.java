@@ -8,8 +8,8 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FhirReference.Kind;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
+import health.countersign.fhir.value.LogicalReference;
 import health.countersign.fhirapi.person.SubjectCardFinder.Candidate;
-import health.countersign.fhirapi.response.ReferencedResourceLookup;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.rule.ReferenceRules;
 import health.countersign.store.entry.ResourceRepository;
@@ -187,7 +187,7 @@ public final class NewResourceCardResolver {
         String name = subject.path("display").asText("").strip();
         List<String> identifiers = Stream.concat(
                         SubjectCardFinder.identifiers(subject.path("identifier")),
-                        ReferencedResourceLookup.identifier(text).stream())
+                        LogicalReference.searchedToken(text).stream())
                 .toList();
         Optional<CardId> referenced = find(reference);
         Optional<CardId> found = identifiers.stream()

@@ -4,8 +4,8 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.Identifier;
+import health.countersign.fhir.value.LogicalReference;
 import health.countersign.fhirapi.person.CardRelativeReferenceRewriter.Target;
-import health.countersign.fhirapi.response.ReferencedResourceLookup;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.ProviderIdentityComparator;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -87,7 +87,7 @@ final class DirectoryReferenceResolver {
                     .flatMap(plans::findListing)
                     .map(this::toTarget);
         }
-        return ReferencedResourceLookup.identifier(text)
+        return LogicalReference.searchedToken(text)
                 .map(Identifier::ofSearch)
                 .flatMap(
                         identifier -> withIdentifier(directory, reference.type().orElseThrow(), identifier));

@@ -3,11 +3,11 @@ package health.countersign.fhirapi.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.LogicalReference;
 import health.countersign.fhirapi.person.SubjectCardFinder;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
-import health.countersign.fhirapi.response.ReferencedResourceLookup;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScopeOperation;
@@ -110,7 +110,7 @@ final class PatientTokenWriteGuard {
                 || resolver.apply(FhirReference.of(text))
                         .filter(CurrentResourceVersion::isInDirectory)
                         .isPresent()
-                || ReferencedResourceLookup.identifier(text)
+                || LogicalReference.searchedToken(text)
                         .filter(ownIdentifiers::contains)
                         .isPresent();
         require(subjects(resource)

@@ -8,6 +8,7 @@ import health.countersign.domain.CardId;
 import health.countersign.fhir.JsonEditor;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
+import health.countersign.fhir.value.LogicalReference;
 import health.countersign.member.access.ConsentEffect;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Renders card entries as FHIR resources for clients. It sets the ids and versions that the entries have on this server
@@ -32,10 +34,6 @@ public final class FhirResourceRenderer {
     public static final String STATES = "https://countersign.health/states";
 
     private static final String REFERENCE = "reference";
-    private static final String IDENTIFIER = "identifier";
-    private static final String DISPLAY = "display";
-    /** The identifier system for UUIDs. */
-    private static final String UUIDS = "urn:ietf:rfc:4122";
 
     private final ResourceRepository resources;
     private final Map<CardId, ReferencedResourceLookup> links = new HashMap<>();
@@ -55,9 +53,42 @@ public final class FhirResourceRenderer {
     }
 
     public RenderedResource render(CurrentResourceVersion resource, Content content) {
+        return render(
+                resource,
+                content,
+                (edits, tree, found) -> rewriteReference(edits, tree, found, links(resource.card())));
+    }
+
+    /**
+     * Renders the current version of a resource for a document, in which every literal reference must resolve.
+     *
+     * @param targets maps a signed reference to the target's {@code Type/id} in the document. If the document does not
+     *     contain the target, the reference becomes a logical reference.
+     */
+    public RenderedResource renderForDocument(
+            CurrentResourceVersion resource, Function<String, Optional<String>> targets) {
+        return render(resource, resources.content(resource), (edits, tree, found) -> {
+            JsonNode holder = tree.at(found.pointer());
+            Optional<String> target = targets.apply(holder.path(REFERENCE).asText());
+            // Some elements that are named "reference" hold the URL of a web page. Such a URL has no resource type.
+            boolean namesResource =
+                    found.reference().isLocal() || found.reference().type().isPresent();
+            if (target.isPresent()) {
+                edits.replace(found.pointer() + "/" + REFERENCE, target.get());
+            } else if (namesResource) {
+                rewriteAsIdentifier(edits, found.pointer(), holder);
+            }
+        });
+    }
+
+    private interface ReferenceRewriter {
+        void rewrite(JsonEditor edits, JsonNode tree, FoundReference found);
+    }
+
+    private RenderedResource render(CurrentResourceVersion resource, Content content, ReferenceRewriter references) {
         byte[] body = content.body().array();
         byte[] rendered = FhirJsonCodec.tryRead(body)
-                .map(tree -> edits(resource, content, tree).apply(body))
+                .map(tree -> edits(resource, content, tree, references).apply(body))
                 .orElse(body);
         return new RenderedResource(
                 resource.type(),
@@ -68,14 +99,15 @@ public final class FhirResourceRenderer {
                 new String(rendered, StandardCharsets.UTF_8));
     }
 
-    private JsonEditor edits(CurrentResourceVersion resource, Content content, JsonNode tree) {
+    private JsonEditor edits(
+            CurrentResourceVersion resource, Content content, JsonNode tree, ReferenceRewriter references) {
         JsonEditor edits = new JsonEditor();
 
         if (!resource.name().equals(resource.id())) {
             edits.replace("/id", resource.name());
         }
         applyMeta(edits, tree.path(META), serverMeta(tree, resource, content));
-        FoundReference.in(tree).forEach(found -> rewriteReference(edits, tree, found, links(resource.card())));
+        FoundReference.in(tree).forEach(found -> references.rewrite(edits, tree, found));
         return edits;
     }
 
@@ -162,44 +194,21 @@ public final class FhirResourceRenderer {
             }
             return;
         }
-        switch (reference.kind()) {
-            case CONDITIONAL -> rewriteAsIdentifier(edits, found, holder, ReferencedResourceLookup.identifier(text));
-            case LOCAL -> {
-                if (reference.type().isEmpty()) {
-                    rewriteAsIdentifier(edits, found, holder, Optional.of(UUIDS + "|" + reference.id()));
-                } else if (links.isMisleading(reference)) {
-                    rewriteAsIdentifier(edits, found, holder, Optional.of(reference.id()));
-                }
-            }
-            default -> {}
+        boolean isUnresolvable =
+                switch (reference.kind()) {
+                    case CONDITIONAL -> true;
+                    case LOCAL -> reference.type().isEmpty() || links.isMisleading(reference);
+                    default -> false;
+                };
+        if (isUnresolvable) {
+            rewriteAsIdentifier(edits, found.pointer(), holder);
         }
     }
 
-    /**
-     * Replaces a literal reference that no server could resolve with a FHIR logical reference, which names its target
-     * by identifier.
-     */
-    private static void rewriteAsIdentifier(
-            JsonEditor edits, FoundReference found, JsonNode holder, Optional<String> identifierToken) {
-        String pointer = found.pointer();
+    /** Replaces a literal reference with a FHIR logical reference, which names its target by identifier. */
+    private static void rewriteAsIdentifier(JsonEditor edits, String pointer, JsonNode holder) {
         edits.remove(pointer + "/" + REFERENCE);
-        if (!holder.has(IDENTIFIER)) {
-            identifierToken.ifPresent(value -> edits.addJson(pointer, IDENTIFIER, identifierOf(value)));
-        }
-        if (identifierToken.isEmpty() && !holder.has(IDENTIFIER) && !holder.has(DISPLAY)) {
-            edits.add(pointer, DISPLAY, holder.path(REFERENCE).asText());
-        }
-        if (!holder.has("type")) {
-            found.reference().type().ifPresent(type -> edits.add(pointer, "type", type));
-        }
-    }
-
-    private static String identifierOf(String token) {
-        ObjectNode identifier = JsonNodeFactory.instance.objectNode();
-        int bar = token.indexOf('|');
-        if (bar > 0) {
-            identifier.put("system", token.substring(0, bar));
-        }
-        return identifier.put("value", token.substring(bar + 1)).toString();
+        LogicalReference.fieldsToAdd(holder)
+                .forEachEntry((name, value) -> edits.addJson(pointer, name, value.toString()));
     }
 }

@@ -3,19 +3,15 @@ package health.countersign.fhirapi.response;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.LogicalReference;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Resolves the FHIR references in one card's entries to stored resources, and caches the results. */
 public final class ReferencedResourceLookup {
-    private static final Pattern PATIENT_AT_SERVER =
-            Pattern.compile("https?://.*/Patient/([A-Za-z0-9.-]{1,64})(/_history/.*)?");
-    private static final Pattern BY_IDENTIFIER = Pattern.compile("[A-Z][A-Za-z]+\\?identifier=([^&]+)");
 
     private final ResourceRepository resources;
     private final CardId card;
@@ -48,15 +44,12 @@ public final class ReferencedResourceLookup {
                         .or(() -> reference.mayReferToAnotherCard()
                                 ? resources.find(reference.type().orElseThrow(), reference.id())
                                 : Optional.empty());
-            case CONDITIONAL -> identifier(text).flatMap(value -> byIdentifier(reference.type(), value));
+            case CONDITIONAL ->
+                LogicalReference.searchedToken(text).flatMap(value -> byIdentifier(reference.type(), value));
             // An absolute Patient URL resolves to the Patient on this card that has the same id. This is safe: by
             // approving the entry, the other organizations confirmed that the URL refers to this card's patient.
-            case EXTERNAL -> {
-                Matcher matcher = PATIENT_AT_SERVER.matcher(text);
-                yield matcher.matches()
-                        ? resources.onCard(card, Optional.of("Patient"), matcher.group(1))
-                        : Optional.empty();
-            }
+            case EXTERNAL ->
+                FhirReference.patientIdInUrl(text).flatMap(id -> resources.onCard(card, Optional.of("Patient"), id));
             case FRAGMENT -> Optional.empty();
         };
     }
@@ -67,14 +60,6 @@ public final class ReferencedResourceLookup {
                 .flatMap(criterion -> resources.ofCard(card, resourceType).stream()
                         .filter(resource -> criterion.matches(resource.search()))
                         .findFirst()));
-    }
-
-    /** Returns the identifier in a conditional reference such as {@code Practitioner?identifier=system|value}. */
-    public static Optional<String> identifier(String text) {
-        Matcher matcher = BY_IDENTIFIER.matcher(text);
-        return matcher.matches()
-                ? Optional.of(FhirReference.urlDecode(matcher.group(1).replace("+", "%2B")))
-                : Optional.empty();
     }
 
     /**

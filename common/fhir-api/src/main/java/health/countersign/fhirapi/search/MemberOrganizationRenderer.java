@@ -88,7 +88,8 @@ record MemberOrganizationRenderer(OrganizationDataVisibility visibility) {
                 .toList();
     }
 
-    private ObjectNode resource(OrganizationId member) {
+    /** Returns a member's Organization, whether or not directories are enabled. */
+    ObjectNode resource(OrganizationId member) {
         ObjectNode resource = JsonNodeFactory.instance
                 .objectNode()
                 .put("resourceType", TYPE)
@@ -96,7 +97,7 @@ record MemberOrganizationRenderer(OrganizationDataVisibility visibility) {
         for (String system : List.of(MemberReferenceResolver.SYSTEM, MemberReferenceResolver.ALIAS)) {
             resource.withArray("identifier").addObject().put("system", system).put("value", member.value());
         }
-        return resource.put("active", epoch().orElseThrow().members().contains(member))
+        return resource.put("active", visibility.epoch().orElseThrow().members().contains(member))
                 .put("name", visibility.names().apply(member.value()));
     }
 

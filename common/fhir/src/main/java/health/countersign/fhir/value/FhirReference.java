@@ -33,6 +33,8 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
     private static final Pattern ABSOLUTE =
             Pattern.compile("https?://.*?([A-Z][A-Za-z]{1,63})/[A-Za-z0-9.-]{1,64}(/_history/[A-Za-z0-9.-]{1,64})?");
 
+    private static final Pattern PATIENT_AT_SERVER =
+            Pattern.compile("https?://.*/Patient/([A-Za-z0-9.-]{1,64})(/_history/.*)?");
     private static final Pattern UUID_PATTERN = Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
     private static final Pattern GLOBAL_ID = Pattern.compile("[0-9a-f]{32}");
 
@@ -99,6 +101,13 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
     /** Returns whether this reference points to the entry with the given type and id on the same card. */
     public boolean refersTo(String entryType, String entryId) {
         return isLocal() && id.equals(entryId) && type.map(entryType::equals).orElse(true);
+    }
+
+    /** Returns the id in an absolute reference to a Patient, or empty for any other reference. */
+    public static Optional<String> patientIdInUrl(String text) {
+        return Optional.of(PATIENT_AT_SERVER.matcher(text))
+                .filter(Matcher::matches)
+                .map(url -> url.group(1));
     }
 
     /** Percent-decodes a part of a URL. Returns the input unchanged if its encoding is invalid. */
