@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.math.BigInteger;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -155,11 +156,22 @@ public final class Verify {
                 !pack.proofs || consortium.ledger != null,
                 "the archive contains ledger proofs, but its consortium file does not identify a Tendermint"
                         + " chain to check them against");
-        Map<String, CardChange> valid = verifyLanes(pack, consortium, report);
+        Map<String, CardChange> valid =
+                pack.excerpt ? verifyExcerpt(pack, consortium, report) : verifyLanes(pack, consortium, report);
         Map<String, String> attachments = new HashMap<>();
         for (String card : pack.cards) {
             verifyCard(pack, card, valid, report).ifPresent(evidence -> attachments.put(card, evidence));
         }
+        for (String bundle : pack.bundles) {
+            new BundleVerifier(bundle, valid).verify(pack.document(bundle, Pack.MAX_BUNDLE_BYTES), report);
+        }
+        reportEvidence(pack, valid, attachments, report);
+        return report;
+    }
+
+    /** Adds the lines that state what the pack proves about each change, and what it does not prove. */
+    static void reportEvidence(
+            Pack pack, Map<String, CardChange> valid, Map<String, String> attachments, Report report) {
         Map<String, List<CardChange>> ofCards = new HashMap<>();
         valid.values()
                 .forEach(reported -> ofCards.computeIfAbsent(reported.change.card(), card -> new ArrayList<>())
@@ -173,7 +185,15 @@ public final class Verify {
             Optional.ofNullable(attachments.get(card)).ifPresent(report.lines::add);
             changes.forEach(reported -> report.lines.add(reported.line()));
         }
-        return report;
+        for (String bundle : pack.bundles) {
+            report.lines.add(("limits of %s: its entries are signed, but their selection and any generated narrative"
+                            + " are not; entries may have been left out")
+                    .formatted(bundle));
+        }
+        if (pack.excerpt) {
+            report.lines.add("limits of this excerpt: it proves who signed and approved each change, but not that the"
+                    + " ledger committed the change, or that no later change replaced it");
+        }
     }
 
     /**
@@ -226,6 +246,73 @@ public final class Verify {
         return valid;
     }
 
+    /** Verifies the amendments and changes of an excerpt, which has no lanes, and returns the valid changes. */
+    static Map<String, CardChange> verifyExcerpt(Pack pack, Consortium consortium, Report report) throws IOException {
+        List<Epoch> epochs = new ArrayList<>(List.of(new Epoch(consortium.document, consortium.ledger, null, null)));
+        List<String> flaws = new ArrayList<>();
+        try (LineReader lines = pack.lines("amendments.jsonl", Pack.MAX_TRANSACTION_BYTES)) {
+            for (byte[] json = lines.next(); json != null && flaws.isEmpty(); json = lines.next()) {
+                String fault = enterEpoch(json, epochs);
+                if (fault != null) {
+                    flaws.add("amendment %d: %s".formatted(epochs.size(), explain(fault)));
+                }
+            }
+        }
+        Map<String, CardChange> valid = new LinkedHashMap<>();
+        try (LineReader lines = pack.lines("changes.jsonl", Pack.MAX_TRANSACTION_BYTES)) {
+            long line = 0;
+            for (byte[] json = lines.next(); json != null; json = lines.next()) {
+                line++;
+                String fault = addExcerptChange(json, epochs, valid);
+                if (fault != null) {
+                    flaws.add("change %d: %s".formatted(line, explain(fault)));
+                }
+            }
+        }
+        epochs.stream().skip(1).map(Epoch::line).forEach(report.lines::add);
+        report.add("excerpt: ", ", %,d changes".formatted(valid.size()), flaws);
+        return valid;
+    }
+
+    /** Adds the epoch that an excerpt's amendment starts. Returns an error code, or null if the amendment is valid. */
+    static String enterEpoch(byte[] json, List<Epoch> epochs) {
+        Amendment amendment;
+        try {
+            amendment = Amendment.of(readCanonical(json));
+        } catch (InvalidInput unreadable) {
+            return "amendment";
+        }
+        Epoch before = epochs.get(epochs.size() - 1);
+        if (!amendment.isValid(before)) {
+            return "amendment";
+        }
+        if (!Amendment.KNOWN_FEATURES.containsAll(amendment.features)) {
+            return "unknown-form";
+        }
+        epochs.add(new Epoch(amendment.document, amendment.ledger, amendment, before));
+        return null;
+    }
+
+    /** Adds an excerpt's change to the valid changes. Returns an error code, or null if the change is valid. */
+    static String addExcerptChange(byte[] json, List<Epoch> epochs, Map<String, CardChange> valid) {
+        Change change;
+        long version;
+        try {
+            Map<String, Object> line = fields(readCanonical(json), "change", "version");
+            change = Change.of(line.get("change"));
+            version = number(line.get("version"));
+        } catch (InvalidInput unreadable) {
+            return "change-unreadable";
+        }
+        if (version < 1 || version > epochs.size()) {
+            return "consortium-version";
+        }
+        Epoch epoch = epochs.get((int) version - 1);
+        String fault = change.membershipFault(epoch, change.lane(epoch));
+        fault = fault == null ? change.signatureFault(epoch) : fault;
+        return fault == null && valid.putIfAbsent(change.id, new CardChange(change)) != null ? "repeated" : fault;
+    }
+
     /** A valid change of a card in the pack, and what the pack proves about it. */
     static final class CardChange {
         final Change change;
@@ -238,6 +325,9 @@ public final class Verify {
         String time;
         /** Whether the pack has the change's content, and that content matches the hash that the author signed. */
         boolean content;
+
+        /** The entries that the content discloses. They are kept only if the pack has a Bundle to compare them with. */
+        List<SignedEntry> entries = List.of();
 
         /** The id of the change that erased this change's content, or null. */
         String erasedBy;
@@ -285,9 +375,23 @@ public final class Verify {
     /** Matches an entry's reference to an attachment: its size, its hash, the hash of its ciphertext and its key. */
     static final Pattern ATTACHMENT = Pattern.compile(String.join(
             "\\s*+",
-            "\"_(?:data|url)\"", ":", "\\{", "\"extension\"", ":", "\\[", "\\{",
-            "\"url\"", ":", "\"https://countersign\\.health/attachment\"", ",", "\"valueString\"", ":",
-            "\"([1-9][0-9]{0,8}) ([0-9a-f]{64}) [0-9a-f]{64} [0-9a-f]{64}\"", "\\}", "\\]", "\\}"));
+            "\"_(?:data|url)\"",
+            ":",
+            "\\{",
+            "\"extension\"",
+            ":",
+            "\\[",
+            "\\{",
+            "\"url\"",
+            ":",
+            "\"https://countersign\\.health/attachment\"",
+            ",",
+            "\"valueString\"",
+            ":",
+            "\"([1-9][0-9]{0,8}) ([0-9a-f]{64}) [0-9a-f]{64} [0-9a-f]{64}\"",
+            "\\}",
+            "\\]",
+            "\\}"));
 
     /**
      * Verifies a card's file in the pack. Each line must hold the content of a valid change to this card, and must
@@ -304,7 +408,7 @@ public final class Verify {
         try (LineReader lines = pack.lines("cards/" + card + ".jsonl", Pack.MAX_CONTENT_BYTES)) {
             for (byte[] json = lines.next(); json != null; json = lines.next()) {
                 line++;
-                Optional<String> flaw = contentFlaw(json, card, line, valid, seen);
+                Optional<String> flaw = contentFlaw(pack, json, card, line, valid, seen);
                 flaw.ifPresent(flaws::add);
                 named.addAll(flaw.isEmpty() ? attachmentsOf(json) : List.of());
             }
@@ -323,14 +427,28 @@ public final class Verify {
     static List<String> attachmentsOf(byte[] content) {
         List<?> leaves = list(fields(readCanonical(content), "change", "leaves").get("leaves"));
         List<String> hashes = new ArrayList<>();
-        for (int leaf = 0; leaf < leaves.size(); leaf += 7) {
-            String entry = new String(base64(tuple(leaves.get(leaf), 2).get(1), -1), StandardCharsets.ISO_8859_1);
-            ATTACHMENT.matcher(entry)
+        for (List<byte[]> values : disclosedEntries(leaves)) {
+            String entry = new String(values.get(0), StandardCharsets.ISO_8859_1);
+            ATTACHMENT
+                    .matcher(entry)
                     .results()
                     .filter(found -> Long.parseLong(found.group(1)) <= 100L << 20)
                     .forEach(found -> hashes.add(found.group(2)));
         }
         return hashes;
+    }
+
+    /** Returns the seven leaf values of each entry that is not masked. The leaves must already be verified. */
+    static List<List<byte[]>> disclosedEntries(List<?> leaves) {
+        List<List<byte[]>> entries = new ArrayList<>();
+        for (int first = 0; first < leaves.size(); first += 7) {
+            if (list(leaves.get(first)).size() == 2) {
+                entries.add(leaves.subList(first, first + 7).stream()
+                        .map(leaf -> base64(list(leaf).get(1), -1))
+                        .toList());
+            }
+        }
+        return entries;
     }
 
     /**
@@ -352,13 +470,13 @@ public final class Verify {
     }
 
     static Optional<String> contentFlaw(
-            byte[] json, String card, long line, Map<String, CardChange> valid, Set<String> seen) {
+            Pack pack, byte[] json, String card, long line, Map<String, CardChange> valid, Set<String> seen) {
         Map<String, Object> content;
         String commitment;
         try {
             content = fields(readCanonical(json), "change", "leaves");
             hex(content.get("change"), 32);
-            commitment = commitment(list(content.get("leaves")));
+            commitment = commitment(list(content.get("leaves")), pack.excerpt);
         } catch (InvalidInput unreadable) {
             return Optional.of("content %d: %s".formatted(line, explain("content-unreadable")));
         }
@@ -373,6 +491,11 @@ public final class Verify {
             code = "commitment";
         } else {
             known.content = true;
+            if (!pack.bundles.isEmpty()) {
+                known.entries = disclosedEntries(list(content.get("leaves"))).stream()
+                        .map(values -> SignedEntry.of(known.change, values))
+                        .toList();
+            }
         }
         return Optional.ofNullable(code)
                 .map(flaw -> "content %d of change %s: %s".formatted(line, change, explain(flaw)));
@@ -382,14 +505,22 @@ public final class Verify {
      * Computes the hash of a change's content from its Merkle leaves. The hash covers the leaf count and the Merkle
      * root (RFC 6962). Each FHIR resource has seven leaves: one for the whole resource and six for selected fields. A
      * leaf consists of a 32-byte random salt and a value.
+     *
+     * @param allowsMasks whether all but one of the resources may be masked. Their leaves are then given as hashes.
      */
-    static String commitment(List<?> leaves) {
+    static String commitment(List<?> leaves, boolean allowsMasks) {
         require(!leaves.isEmpty() && leaves.size() <= 70_000 && leaves.size() % 7 == 0, "seven leaves for each entry");
         List<byte[]> hashes = new ArrayList<>();
-        for (Object leaf : leaves) {
-            List<?> pair = tuple(leaf, 2);
-            hashes.add(sha256(new byte[] {0}, base64(pair.get(0), 32), base64(pair.get(1), -1)));
+        for (int index = 0; index < leaves.size(); index++) {
+            if (allowsMasks && list(leaves.get(index - index % 7)).size() == 1) {
+                hashes.add(HexFormat.of()
+                        .parseHex(hex(tuple(leaves.get(index), 1).get(0), 32)));
+            } else {
+                List<?> pair = tuple(leaves.get(index), 2);
+                hashes.add(sha256(new byte[] {0}, base64(pair.get(0), 32), base64(pair.get(1), -1)));
+            }
         }
+        require(leaves.stream().anyMatch(leaf -> list(leaf).size() == 2), "at least one entry that is not masked");
         return toHex(sha256(statement("commitment", List.of((long) hashes.size(), toHex(merkleRoot(hashes))))));
     }
 
@@ -402,6 +533,407 @@ public final class Verify {
                 new byte[] {1}, merkleRoot(hashes.subList(0, split)), merkleRoot(hashes.subList(split, hashes.size())));
     }
 
+    // ---- FHIR Bundles -----------------------------------------------------------------------------------------------
+
+    /** One version of a FHIR resource, as its author signed it. */
+    record SignedEntry(String card, String change, String type, String id, byte[] body) {
+        private static final Pattern RELATIVE =
+                Pattern.compile("([A-Z][A-Za-z]{1,63})/([A-Za-z0-9.-]{1,64})(/_history/[A-Za-z0-9.-]{1,64})?");
+        private static final Pattern PATIENT_URL =
+                Pattern.compile("https?://.*/Patient/([A-Za-z0-9.-]{1,64})(/_history/.*)?");
+
+        static SignedEntry of(Change change, List<byte[]> values) {
+            String type = new String(values.get(1), StandardCharsets.UTF_8);
+            String id = new String(values.get(2), StandardCharsets.UTF_8);
+            return new SignedEntry(change.card(), change.id, type, id, values.get(0));
+        }
+
+        /** Returns the id that identifies the resource on every organization's server. */
+        String globalId() {
+            return toHex(sha256(utf8(card + " " + type + "/" + id + " 0"))).substring(0, 32);
+        }
+
+        boolean hasUuid() {
+            return id.matches("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+        }
+
+        /** Returns the parsed resource, or null if its author signed malformed JSON. */
+        Object resource() {
+            try {
+                return Json.readFhir(body);
+            } catch (InvalidInput malformed) {
+                return null;
+            }
+        }
+
+        /** Returns whether a reference in a signed entry of the given card identifies this entry. */
+        boolean isTargetOf(String reference, String fromCard) {
+            boolean sameCard = card.equals(fromCard);
+            Matcher relative = RELATIVE.matcher(reference);
+            if (relative.matches()) {
+                String wanted = relative.group(2);
+                return relative.group(1).equals(type)
+                        && (wanted.equals(globalId())
+                                || (wanted.equals(id) && (sameCard || id.matches("[0-9a-f]{32}"))));
+            }
+            Matcher url = PATIENT_URL.matcher(reference);
+            Map<String, Object> searched = reference.startsWith(type + "?") ? searchedIdentifier(reference) : null;
+            return sameCard
+                    && (reference.equals("urn:uuid:" + id)
+                            || (url.matches()
+                                    && type.equals("Patient")
+                                    && url.group(1).equals(id))
+                            || (searched != null && hasIdentifier(searched)));
+        }
+
+        private boolean hasIdentifier(Map<String, Object> searched) {
+            return elements(at(resource(), "identifier")).stream()
+                    .anyMatch(each -> searched.keySet().stream()
+                            .allMatch(key -> searched.get(key).equals(at(each, key))));
+        }
+
+        /** Returns the Identifier in a reference such as {@code Practitioner?identifier=system|value}, or null. */
+        static Map<String, Object> searchedIdentifier(String reference) {
+            Matcher search =
+                    Pattern.compile("[A-Z][A-Za-z]+\\?identifier=([^&]+)").matcher(reference);
+            if (!search.matches()) {
+                return null;
+            }
+            String token = search.group(1).replace("+", "%2B");
+            try {
+                token = URLDecoder.decode(token, StandardCharsets.UTF_8);
+            } catch (IllegalArgumentException notEncoded) {
+                // The token is used as it is.
+            }
+            int bar = token.indexOf('|');
+            String value = token.substring(bar + 1);
+            return bar > 0 ? Map.of("system", token.substring(0, bar), "value", value) : Map.of("value", value);
+        }
+
+        /** Returns a copy of a signed Reference in which the literal reference is replaced by a logical one. */
+        static Map<String, Object> toLogicalReference(Map<String, Object> signed) {
+            Map<String, Object> logical = new HashMap<>(signed);
+            String reference = (String) logical.remove("reference");
+            Matcher relative = RELATIVE.matcher(reference);
+            Map<String, Object> identifier = searchedIdentifier(reference);
+            if (reference.startsWith("urn:uuid:")) {
+                identifier = Map.of("system", "urn:ietf:rfc:4122", "value", reference.substring(9));
+            } else if (relative.matches()) {
+                identifier = Map.of("value", relative.group(2));
+            }
+            if (identifier != null) {
+                logical.putIfAbsent("identifier", identifier);
+            } else if (!logical.containsKey("identifier")) {
+                logical.putIfAbsent("display", reference);
+            }
+            Matcher typed = Pattern.compile("([A-Z][A-Za-z]{1,63})\\?.*", Pattern.DOTALL)
+                    .matcher(reference);
+            Matcher absolute = Pattern.compile("https?://.*?" + RELATIVE).matcher(reference);
+            for (Matcher form : List.of(relative, typed, absolute)) {
+                if (form.matches()) {
+                    logical.putIfAbsent("type", form.group(1));
+                }
+            }
+            return logical;
+        }
+    }
+
+    /**
+     * An entry of a Bundle.
+     *
+     * @param name the end of its {@code fullUrl}, as {@code Type/id}
+     * @param source the signed entry that it claims to show, or null if the pack has none
+     */
+    record BundleEntry(String fullUrl, String name, Object resource, SignedEntry source) {
+        boolean is(String type) {
+            return type.equals(at(resource, "resourceType"));
+        }
+    }
+
+    /** Compares each entry of a FHIR Bundle in the pack with the entry that was signed. */
+    static final class BundleVerifier {
+        private static final Pattern NAME = Pattern.compile("(?:.*/)?([A-Z][A-Za-z]{1,63}/[A-Za-z0-9.-]{1,64})");
+
+        private final String file;
+        private final boolean isSummary;
+        private final Map<String, CardChange> changes;
+        /** The signed entries, by change and by each name that a server may give them. */
+        private final Map<String, SignedEntry> signed = new HashMap<>();
+        /** The latest signed version of each resource, by global id. */
+        private final Map<String, SignedEntry> latest = new LinkedHashMap<>();
+
+        private final List<SignedEntry> patients = new ArrayList<>();
+        private final Map<String, BundleEntry> byName = new HashMap<>();
+        private final Set<String> patientCards = new HashSet<>();
+        private String base;
+
+        BundleVerifier(String file, Map<String, CardChange> changes) {
+            this.file = file;
+            this.isSummary = file.equals("summary.json");
+            this.changes = changes;
+            for (CardChange change : changes.values()) {
+                for (SignedEntry entry : change.entries) {
+                    signed.put(entry.change + entry.type + "/" + entry.id, entry);
+                    signed.put(entry.change + entry.type + "/" + entry.globalId(), entry);
+                    latest.put(entry.globalId(), entry);
+                }
+            }
+            latest.values().stream()
+                    .filter(entry -> entry.type.equals("Patient"))
+                    .forEach(patients::add);
+        }
+
+        void verify(byte[] json, Report report) {
+            List<BundleEntry> entries = read(json);
+            List<String> flaws = new ArrayList<>();
+            if (entries.isEmpty() || (isSummary && !entries.get(0).is("Composition"))) {
+                report.add(file + ": ", ", 0 signed entries", List.of(explain("bundle-unreadable")));
+                return;
+            }
+            BundleEntry first = entries.get(0);
+            base = first.fullUrl.substring(0, first.fullUrl.length() - first.name.length());
+            entries.forEach(entry -> byName.putIfAbsent(entry.name, entry));
+            entries.stream()
+                    .filter(entry -> entry.is("Patient") && entry.source != null)
+                    .findFirst()
+                    .ifPresent(patient -> addLinkedCards(patient.source.card));
+            long matching = 0;
+            for (int index = 0; index < entries.size(); index++) {
+                BundleEntry entry = entries.get(index);
+                String flaw = flaw(entry, index);
+                if (flaw != null) {
+                    flaws.add("entry %d (%s): %s".formatted(index + 1, entry.name, flaw));
+                } else if (entry.source != null) {
+                    matching++;
+                }
+            }
+            report.add(file + ": ", ", %,d signed entries".formatted(matching), flaws);
+        }
+
+        private List<BundleEntry> read(byte[] json) {
+            Object bundle;
+            try {
+                bundle = Json.readFhir(json);
+            } catch (InvalidInput malformed) {
+                return List.of();
+            }
+            List<BundleEntry> entries = new ArrayList<>();
+            for (Object entry :
+                    "Bundle".equals(at(bundle, "resourceType")) ? elements(at(bundle, "entry")) : List.of()) {
+                String fullUrl = at(entry, "fullUrl") instanceof String text ? text : "";
+                Matcher matcher = NAME.matcher(fullUrl);
+                String name = matcher.matches() ? matcher.group(1) : "";
+                Object resource = at(entry, "resource");
+                SignedEntry source = signed.get(at(resource, "meta", "versionId") + name);
+                entries.add(new BundleEntry(fullUrl, name, resource, source));
+            }
+            return entries;
+        }
+
+        /** Adds a card, and every card that a signed Patient on it links to. */
+        private void addLinkedCards(String card) {
+            if (!patientCards.add(card)) {
+                return;
+            }
+            for (SignedEntry patient : patients) {
+                for (Object link : patient.card.equals(card) ? elements(at(patient.resource(), "link")) : List.of()) {
+                    String reference = String.valueOf(at(link, "other", "reference"));
+                    patients.stream()
+                            .filter(other -> other.isTargetOf(reference, other.hasUuid() ? other.card : card))
+                            .forEach(other -> addLinkedCards(other.card));
+                }
+            }
+        }
+
+        /** Returns the code and explanation of an entry's first flaw, or null if it has none. */
+        private String flaw(BundleEntry entry, int index) {
+            if (!isSummary && entry.is("OperationOutcome")) {
+                return null;
+            }
+            Object id = at(entry.resource, "id");
+            if (entry.name.isEmpty()
+                    || !entry.fullUrl.equals(base + entry.name)
+                    || byName.get(entry.name) != entry
+                    || !entry.name.startsWith(at(entry.resource, "resourceType") + "/")
+                    || (id != null && !entry.name.endsWith("/" + id))) {
+                return explain("entry-address");
+            }
+            if (entry.source == null) {
+                return isSummary ? generatedFlaw(entry, index) : explain("entry-unsigned");
+            }
+            SignedEntry source = entry.source;
+            String path =
+                    difference(withoutServerFields(source.resource()), withoutServerFields(entry.resource), source);
+            if (path != null) {
+                return explain("entry-differs") + " at " + (path.isEmpty() ? "/" : path.replaceAll("[^\\w/]", "?"));
+            }
+            if (latest.get(source.globalId()) != source) {
+                return explain("entry-outdated");
+            }
+            return patientCards.contains(source.card) || source.card.matches("0{8}-.{4}-8.*")
+                    ? null
+                    : explain("entry-patient");
+        }
+
+        /** Checks the entries that a server generates for a summary: the Composition, Provenances and members. */
+        private String generatedFlaw(BundleEntry entry, int index) {
+            CardChange change = entry.is("Provenance") ? changes.get(entry.name.substring(11)) : null;
+            boolean generated = index == 0 || change != null || entry.name.startsWith("Organization/00000000-");
+            if (!generated || at(entry.resource, "contained") != null) {
+                return explain("entry-unsigned");
+            }
+            if (!resolves(entry.resource)) {
+                return explain("entry-reference");
+            }
+            return change == null || describes(entry.resource, change.change) ? null : explain("entry-provenance");
+        }
+
+        private boolean resolves(Object tree) {
+            Collection<?> children = tree instanceof Map<?, ?> map ? map.values() : elements(tree);
+            return !(at(tree, "reference") instanceof String name && !byName.containsKey(name))
+                    && children.stream().allMatch(this::resolves);
+        }
+
+        private boolean describes(Object provenance, Change change) {
+            List<String> approvers = change.responses.stream()
+                    .filter(response -> response.basis != null)
+                    .map(response -> response.organization)
+                    .toList();
+            return agents(provenance, "author").equals(List.of(change.author()))
+                    && agents(provenance, "verifier").equals(approvers)
+                    && elements(at(provenance, "target")).stream()
+                            .map(target -> byName.get(at(target, "reference")))
+                            .allMatch(target ->
+                                    target != null && change.id.equals(at(target.resource, "meta", "versionId")));
+        }
+
+        private static List<Object> agents(Object provenance, String role) {
+            return elements(at(provenance, "agent")).stream()
+                    .filter(agent -> elements(at(agent, "type", "coding")).stream()
+                            .anyMatch(coding -> role.equals(at(coding, "code"))))
+                    .map(agent -> at(agent, "who", "identifier", "value"))
+                    .toList();
+        }
+
+        /** Returns a copy of a resource without the id, version, time and tags that each server sets. */
+        private static Object withoutServerFields(Object resource) {
+            if (!(resource instanceof Map)) {
+                return resource;
+            }
+            Map<String, Object> copy = new HashMap<>(object(resource));
+            Map<String, Object> meta =
+                    new HashMap<>(copy.get("meta") instanceof Map ? object(copy.get("meta")) : Map.of());
+            meta.keySet().removeAll(Set.of("versionId", "lastUpdated"));
+            meta.put(
+                    "tag",
+                    elements(meta.get("tag")).stream()
+                            .filter(tag -> !"https://countersign.health/states".equals(at(tag, "system")))
+                            .toList());
+            copy.put("meta", meta);
+            copy.remove("id");
+            return copy;
+        }
+
+        /** Returns the path of the first difference between a signed and a shown value, or null if there is none. */
+        private String difference(Object signedValue, Object shown, SignedEntry source) {
+            if (signedValue instanceof Map && shown instanceof Map) {
+                Map<String, Object> expected = expectedObject(object(signedValue), object(shown), source);
+                Set<String> keys = new TreeSet<>(expected.keySet());
+                keys.addAll(object(shown).keySet());
+                for (String key : keys) {
+                    String path = difference(expected.get(key), at(shown, key), source);
+                    if (path != null) {
+                        return "/" + key + path;
+                    }
+                }
+                return null;
+            }
+            if (signedValue instanceof List<?> left && shown instanceof List<?> right && left.size() == right.size()) {
+                for (int index = 0; index < left.size(); index++) {
+                    String path = difference(left.get(index), right.get(index), source);
+                    if (path != null) {
+                        return "/" + index + path;
+                    }
+                }
+                return null;
+            }
+            return Objects.equals(signedValue, shown) ? null : "";
+        }
+
+        /** Applies to a signed object those permitted edits of references and attachments that the shown one has. */
+        private Map<String, Object> expectedObject(
+                Map<String, Object> signedObject, Map<String, Object> shown, SignedEntry source) {
+            Map<String, Object> expected = new HashMap<>(signedObject);
+            if (expected.get("reference") instanceof String reference && !reference.startsWith("#")) {
+                if (!shown.containsKey("reference")) {
+                    return SignedEntry.toLogicalReference(signedObject);
+                }
+                boolean same = shown.get("reference") instanceof String name && isSameTarget(reference, name, source);
+                expected.put("reference", same ? shown.get("reference") : Boolean.FALSE);
+            }
+            if (!shown.containsKey("_url") && attachmentHash(expected.get("_url")) != null) {
+                expected.remove("_url");
+            }
+            if (shown.get("data") instanceof String data && hasHash(data, attachmentHash(expected.get("_data")))) {
+                expected.remove("_data");
+                expected.put("data", data);
+            }
+            return expected;
+        }
+
+        private boolean isSameTarget(String reference, String name, SignedEntry source) {
+            BundleEntry target = byName.get(name);
+            if (target == null) {
+                // A whole record can name entries that the reader was not allowed to see.
+                return name.equals(reference)
+                        || (!isSummary && SignedEntry.RELATIVE.matcher(name).matches());
+            }
+            if (target.source == null) {
+                // An unsigned target has its own flaw, unless it is generated.
+                return name.equals(reference)
+                        || !(target.is("Organization") || target.is("Provenance") || target.is("Composition"));
+            }
+            return target.source.isTargetOf(reference, source.card)
+                    || (target.is("Patient")
+                            && patients.stream()
+                                    .anyMatch(patient -> patient.isTargetOf(reference, source.card)
+                                            && patientCards.contains(patient.card)));
+        }
+
+        /** Returns the SHA-256 hash in a signed reference to an attachment file, or null for any other value. */
+        private static String attachmentHash(Object element) {
+            List<?> extensions = elements(at(element, "extension"));
+            Object extension = extensions.size() == 1 ? extensions.get(0) : null;
+            String[] parts = String.valueOf(at(extension, "valueString")).split(" ", -1);
+            return "https://countersign.health/attachment".equals(at(extension, "url")) && parts.length == 4
+                    ? parts[1]
+                    : null;
+        }
+
+        private static boolean hasHash(String base64, String hash) {
+            try {
+                return hash != null
+                        && toHex(sha256(Base64.getDecoder().decode(base64))).equals(hash);
+            } catch (IllegalArgumentException notBase64) {
+                return false;
+            }
+        }
+    }
+
+    /** Returns the value at a path of field names, or null if there is none. */
+    static Object at(Object tree, String... path) {
+        Object value = tree;
+        for (String field : path) {
+            value = value instanceof Map<?, ?> map ? map.get(field) : null;
+        }
+        return value;
+    }
+
+    /** Returns the elements of a list. Any other value has none. */
+    static List<?> elements(Object tree) {
+        return tree instanceof List<?> list ? list : List.of();
+    }
+
     // ---- the pack ---------------------------------------------------------------------------------------------------
 
     /** The pack's ZIP file. File names and sizes are checked before any data is read. */
@@ -409,6 +941,8 @@ public final class Verify {
         static final int MAX_TRANSACTION_BYTES = 1 << 20;
         static final int MAX_PROOF_BYTES = 4 << 20;
         static final int MAX_CONTENT_BYTES = 32 << 20;
+        static final int MAX_BUNDLE_BYTES = 256 << 20;
+        private static final List<String> BUNDLES = List.of("summary.json", "record.json");
         private static final int MAX_DOCUMENT_BYTES = 4_000_000;
         private static final int MAX_FILES = 100_000;
         private static final long MAX_BYTES = 64L << 30;
@@ -423,6 +957,11 @@ public final class Verify {
         final Map<String, TreeSet<String>> attachments = new HashMap<>();
         final int lanes;
         final boolean proofs;
+        /** Whether the pack has single changes instead of lanes. */
+        final boolean excerpt;
+        /** The names of the files that hold FHIR Bundles. */
+        final List<String> bundles;
+
         private final ZipFile zip;
         private final Set<String> names = new HashSet<>();
 
@@ -457,8 +996,17 @@ public final class Verify {
                 require(names.contains("lanes/" + lane + ".jsonl"), "a lane file is missing");
                 require(!proofs || names.contains("proofs/" + lane + ".jsonl"), "a lane's proof file is missing");
             }
+            excerpt = names.contains("changes.jsonl");
+            bundles = BUNDLES.stream().filter(names::contains).toList();
+            require(
+                    excerpt == names.contains("amendments.jsonl") && !(excerpt && (lanes > 0 || proofs)),
+                    "an excerpt must have changes.jsonl and amendments.jsonl, and no lanes or ledger proofs");
+            checkDescription();
+        }
+
+        private void checkDescription() throws IOException {
             Map<String, Object> description = new HashMap<>();
-            description.put("v", !attachments.isEmpty() ? 3L : proofs ? 2L : 1L);
+            description.put("v", excerpt || !bundles.isEmpty() ? 4L : !attachments.isEmpty() ? 3L : proofs ? 2L : 1L);
             description.put("kind", "countersign-pack");
             description.put("lanes", (long) lanes);
             description.put("cards", List.copyOf(cards));
@@ -473,10 +1021,14 @@ public final class Verify {
             if (card.matches()) {
                 cards.add(card.group(1));
             } else if (file.matches() && zip.getEntry("cards/" + file.group(1) + ".jsonl") != null) {
-                attachments.computeIfAbsent(file.group(1), first -> new TreeSet<>()).add(file.group(2));
+                attachments
+                        .computeIfAbsent(file.group(1), first -> new TreeSet<>())
+                        .add(file.group(2));
             } else {
                 boolean known =
                         Set.of("pack.json", "consortium.json", "blocks.jsonl").contains(name)
+                                || Set.of("changes.jsonl", "amendments.jsonl").contains(name)
+                                || BUNDLES.contains(name)
                                 || PROOFS.matcher(name).matches()
                                 || LANE.matcher(name).matches();
                 require(known, "the archive contains a file that is not part of the pack format");
@@ -484,9 +1036,13 @@ public final class Verify {
         }
 
         byte[] document(String name) throws IOException {
+            return document(name, MAX_DOCUMENT_BYTES);
+        }
+
+        byte[] document(String name, int maxBytes) throws IOException {
             try (InputStream in = zip.getInputStream(zip.getEntry(name))) {
-                byte[] bytes = in.readNBytes(MAX_DOCUMENT_BYTES + 1);
-                require(bytes.length <= MAX_DOCUMENT_BYTES, name + " exceeds the size limit");
+                byte[] bytes = in.readNBytes(maxBytes + 1);
+                require(bytes.length <= maxBytes, name + " exceeds the size limit");
                 return bytes;
             }
         }
@@ -731,7 +1287,9 @@ public final class Verify {
             partners.forEach((member, listed) -> {
                 Set<String> others = names(listed, "a valid organization id");
                 require(
-                        !others.isEmpty() && !others.contains(member) && members.keySet().containsAll(others),
+                        !others.isEmpty()
+                                && !others.contains(member)
+                                && members.keySet().containsAll(others),
                         "a non-empty partner list that contains only other members");
             });
         }
@@ -816,8 +1374,14 @@ public final class Verify {
             Map<String, Member> old = before.document.members;
             Map<String, Member> now = document.members;
             List<String> descriptions = new ArrayList<>();
-            describe(descriptions, now.keySet().stream().filter(id -> !old.containsKey(id)).toList(), " joined");
-            describe(descriptions, old.keySet().stream().filter(id -> !now.containsKey(id)).toList(), " left");
+            describe(
+                    descriptions,
+                    now.keySet().stream().filter(id -> !old.containsKey(id)).toList(),
+                    " joined");
+            describe(
+                    descriptions,
+                    old.keySet().stream().filter(id -> !now.containsKey(id)).toList(),
+                    " left");
             List<String> renewed = now.keySet().stream()
                     .filter(id -> old.containsKey(id) && amendment.hasNewKeys(before, id))
                     .toList();
@@ -849,9 +1413,16 @@ public final class Verify {
             boolean hidesWithheld,
             List<?> signatures,
             byte[] signed) {
-        static final Set<String> KNOWN_FEATURES =
-                Set.of("attachments", "consent", "directory", "erasure", "groups", "handover", "numbers",
-                        "restrictions", "roles");
+        static final Set<String> KNOWN_FEATURES = Set.of(
+                "attachments",
+                "consent",
+                "directory",
+                "erasure",
+                "groups",
+                "handover",
+                "numbers",
+                "restrictions",
+                "roles");
 
         static Amendment of(Object tree) {
             Map<String, Object> fields = new HashMap<>(object(tree));
@@ -888,7 +1459,8 @@ public final class Verify {
         /** Returns whether this amendment adds the given member or changes any of its keys. */
         boolean hasNewKeys(Epoch before, String id) {
             Member previous = before.document.members.get(id);
-            return previous == null || !previous.keys().equals(document.members.get(id).keys());
+            return previous == null
+                    || !previous.keys().equals(document.members.get(id).keys());
         }
 
         /**
@@ -944,7 +1516,9 @@ public final class Verify {
             require(Objects.equals(ledger, before.ledger), "the same validators");
             require(
                     document.members.size() < old.members.size()
-                            || (isUnchanged(old, "sections") && isUnchanged(old, "seal") && isUnchanged(old, "partners")),
+                            || (isUnchanged(old, "sections")
+                                    && isUnchanged(old, "seal")
+                                    && isUnchanged(old, "partners")),
                     "the same terms");
         }
 
@@ -952,13 +1526,16 @@ public final class Verify {
             Member previous = before.document.members.get(member.id);
             Set<String> used = new HashSet<>();
             for (Document earlier : before.documents()) {
-                require(previous != null || !earlier.members.containsKey(member.id), "an id that no former member used");
+                require(
+                        previous != null || !earlier.members.containsKey(member.id),
+                        "an id that no former member used");
                 earlier.members.values().forEach(each -> used.addAll(each.keys()));
             }
             for (int use = 0; use < member.keys().size(); use++) {
                 String key = member.keys().get(use);
                 require(
-                        !used.contains(key) || (previous != null && previous.keys().get(use).equals(key)),
+                        !used.contains(key)
+                                || (previous != null && previous.keys().get(use).equals(key)),
                         "a key that has not been used before");
             }
             member.requireValidKeys();
@@ -1024,7 +1601,8 @@ public final class Verify {
     }
 
     /**
-     * A parsed rule that states which organizations must sign. A policy is an organization id, a role ({@code role:…}),
+     * A parsed rule that states which organizations must sign. A policy is an organization id, a role
+     * ({@code role:…}),
      * or a combination of policies: {@code all(…)}, {@code any(…)} or {@code 2 of (…)}.
      */
     record Policy(String word, List<Policy> parts) {
@@ -1417,7 +1995,11 @@ public final class Verify {
             if (change.opensCard()) {
                 put(parties, change.card(), change.parties(), undo);
             } else if (change.handsOver()) {
-                put(parties, change.card(), canonicalJson(object(change.header.get("handover")).get("parties")), undo);
+                put(
+                        parties,
+                        change.card(),
+                        canonicalJson(object(change.header.get("handover")).get("parties")),
+                        undo);
             }
         }
 
@@ -1430,7 +2012,11 @@ public final class Verify {
 
     /** The metadata of a lane's transaction. {@code amendment} is null unless the transaction starts an epoch. */
     record Batch(
-            Map<String, Object> tree, List<Change> changes, List<ReviewResponse> late, List<?> numbers, Amendment amendment) {
+            Map<String, Object> tree,
+            List<Change> changes,
+            List<ReviewResponse> late,
+            List<?> numbers,
+            Amendment amendment) {
         static Batch orNull(Object metadata) {
             try {
                 return of(object(metadata));
@@ -1454,7 +2040,8 @@ public final class Verify {
                     lane >= 0 && lane <= Integer.MAX_VALUE && number(tree.get("seq")) >= 1,
                     "a valid lane number and sequence number");
             require(attempt >= 1 && attempt <= Integer.MAX_VALUE, "an attempt number of at least 1");
-            List<Change> changes = list(tree.get("changes")).stream().map(Change::of).toList();
+            List<Change> changes =
+                    list(tree.get("changes")).stream().map(Change::of).toList();
             return new Batch(
                     tree,
                     changes,
@@ -1469,7 +2056,9 @@ public final class Verify {
                 long number = number(tuple(each, 2).get(0));
                 Object before = list(each).get(1);
                 require(
-                        before == null ? number == 1 : number > 1 && !hex(before, 32).isEmpty(),
+                        before == null
+                                ? number == 1
+                                : number > 1 && !hex(before, 32).isEmpty(),
                         "the id of the previous change if and only if the sequence number is above 1");
             }
             return numbers;
@@ -1520,7 +2109,8 @@ public final class Verify {
                 List<?> pair = tuple(each, 2);
                 powers.add(number(pair.get(1)));
                 byte[] key = BlockVerifier.join(HexFormat.of().parseHex("1624de6420"), base64(pair.get(0), 32));
-                leaves.add(BlockVerifier.leaf(BlockVerifier.join(BlockVerifier.field(1, key), BlockVerifier.field(2, number(pair.get(1))))));
+                leaves.add(BlockVerifier.leaf(
+                        BlockVerifier.join(BlockVerifier.field(1, key), BlockVerifier.field(2, number(pair.get(1))))));
             }
             return new Validators(validatorKeys(epoch.ledger), powers, toHex(merkleRoot(leaves)));
         }
@@ -1854,16 +2444,19 @@ public final class Verify {
             List<?> version = tuple(of.get("version"), 2);
             List<?> last = tuple(of.get("last_block_id"), 3);
             byte[] parts = BlockVerifier.join(
-                    BlockVerifier.field(1, BlockVerifier.natural(last.get(1))), BlockVerifier.field(2, BlockVerifier.hexOrNone(last.get(2), 32)));
+                    BlockVerifier.field(1, BlockVerifier.natural(last.get(1))),
+                    BlockVerifier.field(2, BlockVerifier.hexOrNone(last.get(2), 32)));
             List<byte[]> items = new ArrayList<>();
             items.add(BlockVerifier.join(
-                    BlockVerifier.field(1, BlockVerifier.natural(version.get(0))), BlockVerifier.field(2, BlockVerifier.natural(version.get(1)))));
+                    BlockVerifier.field(1, BlockVerifier.natural(version.get(0))),
+                    BlockVerifier.field(2, BlockVerifier.natural(version.get(1)))));
             items.add(BlockVerifier.sized(utf8(string(of.get("chain_id")))));
             items.add(BlockVerifier.uvarint(BlockVerifier.natural(of.get("height"))));
             items.add(BlockVerifier.time(of.get("time")));
             items.add(BlockVerifier.uvarint(BlockVerifier.natural(of.get("num_txs"))));
             items.add(BlockVerifier.uvarint(BlockVerifier.natural(of.get("total_txs"))));
-            items.add(BlockVerifier.join(BlockVerifier.field(1, BlockVerifier.hexOrNone(last.get(0), 32)), BlockVerifier.field(2, parts)));
+            items.add(BlockVerifier.join(
+                    BlockVerifier.field(1, BlockVerifier.hexOrNone(last.get(0), 32)), BlockVerifier.field(2, parts)));
             HASHES.forEach(name -> items.add(BlockVerifier.sized(BlockVerifier.hexOrNone(of.get(name), 32))));
             String app = string(of.get("app_hash"));
             items.add(BlockVerifier.sized(BlockVerifier.hexOrNone(app, app.length() / 2)));
@@ -1950,7 +2543,10 @@ public final class Verify {
                     "a header version that matches its fields");
             if (header.containsKey("handover")) {
                 Map<String, Object> handover = fields(header.get("handover"), "parties", "history");
-                require(!names(handover.get("parties"), "a valid organization id").isEmpty(), "at least one party");
+                require(
+                        !names(handover.get("parties"), "a valid organization id")
+                                .isEmpty(),
+                        "at least one party");
                 require(handover.get("history") instanceof Boolean, "true or false");
             }
             if (header.containsKey("readers")) {
@@ -2078,7 +2674,8 @@ public final class Verify {
         }
 
         boolean erasesCard() {
-            return header.containsKey("erasure") && (Boolean) object(header.get("erasure")).get("card");
+            return header.containsKey("erasure")
+                    && (Boolean) object(header.get("erasure")).get("card");
         }
 
         Set<String> erases() {
@@ -2112,34 +2709,38 @@ public final class Verify {
 
         /** Returns the code of the change's first flaw, or null if it is valid. */
         String fault(Lane lane) {
-            String fault = membershipFault(lane);
+            String fault = membershipFault(lane.epoch, lane.number);
             fault = fault == null ? continuityFault(lane) : fault;
             return fault == null ? signatureFault(lane.epoch) : fault;
         }
 
-        private String membershipFault(Lane lane) {
-            Document document = lane.epoch.document;
-            if (lane.epoch.documents().stream().noneMatch(known -> known.version.equals(header.get("consortium")))) {
+        /** Returns the number of the lane to which this change's card belongs. */
+        long lane(Epoch epoch) {
+            return Long.remainderUnsigned(ByteBuffer.wrap(sha256(utf8(card()))).getLong(), epoch.document.lanes);
+        }
+
+        private String membershipFault(Epoch epoch, long lane) {
+            Document document = epoch.document;
+            if (epoch.documents().stream().noneMatch(known -> known.version.equals(header.get("consortium")))) {
                 return "consortium-version";
             }
-            long first = ByteBuffer.wrap(sha256(utf8(card()))).getLong();
-            if (Long.remainderUnsigned(first, document.lanes) != lane.number) {
+            if (lane(epoch) != lane) {
                 return "lane";
             }
             SectionTerms terms = document.sections.get(section());
             if (terms == null || !terms.policy.text().equals(header.get("policy"))) {
                 return "policy";
             }
-            if (!authorMayWrite(lane.epoch) || !includes(author(), lane.epoch)) {
+            if (!authorMayWrite(epoch) || !includes(author(), epoch)) {
                 return "author";
             }
-            boolean mayHandOver = lane.epoch.features().contains("handover")
+            boolean mayHandOver = epoch.features().contains("handover")
                     && section().equals("identity")
                     && touches.get(touchKey(card(), "card")) != null;
             if (handsOver() && !mayHandOver) {
                 return "parties";
             }
-            return usesOnlyEnabledFeatures(lane.epoch.features()) ? null : "form";
+            return usesOnlyEnabledFeatures(epoch.features()) ? null : "form";
         }
 
         /** The protocol feature {@code roles} adds writers to the billing and insurance sections. */
@@ -2166,7 +2767,8 @@ public final class Verify {
                     && (group().isEmpty() || features.contains("groups"))
                     && (number(header.get("v")) < 3 || features.contains("restrictions"))
                     && (erases().isEmpty()
-                            || (features.contains("erasure") && erasesCard() == section().equals("identity")));
+                            || (features.contains("erasure")
+                                    && erasesCard() == section().equals("identity")));
         }
 
         private String continuityFault(Lane lane) {
@@ -2222,7 +2824,8 @@ public final class Verify {
          * </ul>
          */
         private boolean isValid(ReviewResponse response, Epoch epoch) {
-            boolean inAudience = audience() == null || list(audience().get("members")).contains(response.organization);
+            boolean inAudience =
+                    audience() == null || list(audience().get("members")).contains(response.organization);
             String basis = inAudience && epoch.document.reads(response.organization, section()) ? "content" : "header";
             return (response.basis == null || response.basis.equals(basis))
                     && (includes(response.organization, epoch) || listsAsOtherHolder(response.organization))
@@ -3056,14 +3659,31 @@ public final class Verify {
     static final class Json {
         private static final int MAX_DEPTH = 64;
 
+        /** A Bundle adds three levels to those of its resources. */
+        private static final int MAX_FHIR_DEPTH = MAX_DEPTH + 3;
+
         private final String text;
+        private final boolean fhir;
         private int at;
 
-        private Json(String text) {
+        /** A number in a FHIR resource. Its digits are significant: 1.0 and 1.00 differ in precision. */
+        record Decimal(String digits) {}
+
+        private Json(String text, boolean fhir) {
             this.text = text;
+            this.fhir = fhir;
         }
 
         static Object read(byte[] bytes) {
+            return read(bytes, false);
+        }
+
+        /** Reads a FHIR resource, in which every number is a {@link Decimal}. */
+        static Object readFhir(byte[] bytes) {
+            return read(bytes, true);
+        }
+
+        private static Object read(byte[] bytes, boolean fhir) {
             String text;
             try {
                 text = StandardCharsets.UTF_8
@@ -3073,7 +3693,7 @@ public final class Verify {
             } catch (CharacterCodingException notUtf8) {
                 throw new InvalidInput("valid UTF-8");
             }
-            Json json = new Json(text);
+            Json json = new Json(text, fhir);
             Object tree = json.value(0);
             json.skipWhitespace();
             require(json.at == text.length(), "no text after the JSON value");
@@ -3084,7 +3704,7 @@ public final class Verify {
             skipWhitespace();
             char next = peek();
             if (next == '{' || next == '[') {
-                require(depth < MAX_DEPTH, "JSON with at most 64 levels");
+                require(depth < (fhir ? MAX_FHIR_DEPTH : MAX_DEPTH), "JSON with at most 64 levels");
                 return next == '{' ? object(depth + 1) : array(depth + 1);
             }
             if (next == '"') {
@@ -3142,7 +3762,7 @@ public final class Verify {
             expect('"');
             String read = out.toString();
             boolean whole = read.codePoints().noneMatch(point -> point >= 0xD800 && point <= 0xDFFF);
-            require(whole, "a string without unpaired surrogates");
+            require(whole || fhir, "a string without unpaired surrogates");
             return read;
         }
 
@@ -3160,13 +3780,17 @@ public final class Verify {
             return (char) Integer.parseInt(digits, 16);
         }
 
-        private Long number() {
+        private Object number() {
             int from = at;
             at += peek() == '-' ? 1 : 0;
             while (at < text.length() && "0123456789+-.eE".indexOf(text.charAt(at)) >= 0) {
                 at++;
             }
             String digits = text.substring(from, at);
+            if (fhir) {
+                require(digits.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?"), "a number");
+                return new Decimal(digits);
+            }
             require(digits.matches("-?(0|[1-9][0-9]{0,18})"), "a 64-bit integer");
             BigInteger number = new BigInteger(digits);
             require(number.bitLength() < 64, "a 64-bit integer");
@@ -3316,8 +3940,7 @@ public final class Verify {
             Map.entry("proof-validators", "the block's validators do not match those listed in the consortium file"),
             Map.entry("proof-votes", "the signature on a validator's vote is invalid"),
             Map.entry(
-                    "proof-power",
-                    "the votes for the block do not exceed two thirds of the validators' voting power"),
+                    "proof-power", "the votes for the block do not exceed two thirds of the validators' voting power"),
             Map.entry("proof-data", "the block does not contain the transaction at the index given in the proof"),
             Map.entry(
                     "proof-results",
@@ -3326,6 +3949,17 @@ public final class Verify {
             Map.entry("proof-surplus", "the pack contains a proof for a transaction that is missing"),
             Map.entry("attachment-unknown", "no valid content of the card references this file"),
             Map.entry("attachment-differs", "the file does not match the SHA-256 hash in its name"),
+            Map.entry("change-unreadable", "the line is not a signed change in canonical JSON"),
+            Map.entry(
+                    "bundle-unreadable",
+                    "the file is not a FHIR Bundle with entries, or a summary does not start with a Composition"),
+            Map.entry("entry-address", "the fullUrl is missing or repeated, or does not match the resource"),
+            Map.entry("entry-unsigned", "the pack has no signed content for this version of the entry"),
+            Map.entry("entry-differs", "the entry differs from the signed entry"),
+            Map.entry("entry-outdated", "the pack has a later version of the entry"),
+            Map.entry("entry-patient", "the entry is on a card that is not linked to the patient's card"),
+            Map.entry("entry-reference", "the entry refers to an entry that is not in the Bundle"),
+            Map.entry("entry-provenance", "the author, approvers or targets do not match the signed change"),
             Map.entry("content-unreadable", "the line is not valid change content in canonical JSON"),
             Map.entry("content-unknown", "the card has no valid change with this id"),
             Map.entry("content-repeated", "the pack contains this change's content more than once"),

@@ -229,7 +229,8 @@ public final class BatchValidator {
                 : Optional.of(BatchValidityCondition.SECTION_KEYS);
     }
 
-    private Optional<BatchValidityCondition> signatureViolation(EndorsedChange change) {
+    /** Checks the author's signature, the approvals and refusals, and the quorum. Returns the first violation. */
+    public Optional<BatchValidityCondition> signatureViolation(EndorsedChange change) {
         Header header = change.header();
         if (!hasAuthorSignature(change.proposal())) {
             return Optional.of(BatchValidityCondition.AUTHOR_SIGNATURE);

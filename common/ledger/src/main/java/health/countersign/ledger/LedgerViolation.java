@@ -29,7 +29,8 @@ public record LedgerViolation(String code, String description) {
     public static final LedgerViolation UNKNOWN_FORM = new LedgerViolation(
             "unknown-form", "the transaction uses a protocol feature that requires a newer version of this program");
 
-    static LedgerViolation of(BatchValidityCondition condition) {
+    /** Returns the violation that reports a failed condition. */
+    public static LedgerViolation of(BatchValidityCondition condition) {
         return new LedgerViolation(condition.wire(), condition.description());
     }
 }

@@ -46,6 +46,7 @@ import picocli.CommandLine.Option;
             "With --pack, the command verifies a pack created by 'export', including its patient data,"
                     + " without network access. It lists each change to the pack's cards:"
                     + " who approved or refused the change, when, and whether the pack includes its content."
+                    + " If the pack has a patient summary or a record, each entry is compared with the signed entry."
         },
         footer = {
             "  countersign verify",
@@ -132,6 +133,10 @@ public final class VerifyCommand extends ConsoleCommand {
                 ProgressReporter progress = console.progress("transactions verified", 0)) {
             if (!opened.cards().containsAll(only.stream().toList())) {
                 throw CommandFailure.usage("the pack %s does not contain card %s".formatted(pack, card));
+            }
+            if (only.isPresent()) {
+                opened.bundles()
+                        .forEach(file -> console.note("%s is not checked; omit --card to check it".formatted(file)));
             }
             return new PackVerifier(opened, ed25519, only).run(trusted, progress::step);
         } catch (MalformedPackException malformed) {

@@ -165,7 +165,7 @@ public record ContentFetcher(RestClient api, boolean includesRestricted) {
         }
     }
 
-    private Response get(String path) {
+    Response get(String path) {
         Response response = api.get(path).await();
         if (!response.isSuccess()) {
             throw new ProblemException(response.problem());

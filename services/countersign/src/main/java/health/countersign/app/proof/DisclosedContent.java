@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param leaves seven leaves for each entry, in the order of {@link health.countersign.domain.DisclosableField}
  */
 public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
-    private static final int MAX_LEAVES = 70_000;
+    static final int MAX_LEAVES = 70_000;
     private static final int SALT_BYTES = 32;
 
     public DisclosedContent {
@@ -42,7 +42,11 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
             }
         }
 
-        private static Leaf of(Object tree) {
+        Digest hash() {
+            return MerkleTree.leaf(random.array(), value.array());
+        }
+
+        static Leaf of(Object tree) {
             List<?> pair = (List<?>) tree;
             if (pair.size() != 2) {
                 throw new IllegalArgumentException(
@@ -57,9 +61,7 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
      * signed header.
      */
     public Digest commitment() {
-        return ContentCommitmentCalculator.of(leaves.stream()
-                .map(leaf -> MerkleTree.leaf(leaf.random().array(), leaf.value().array()))
-                .toList());
+        return ContentCommitmentCalculator.of(leaves.stream().map(Leaf::hash).toList());
     }
 
     /** Returns the attachments that the FHIR resources in this change refer to. */

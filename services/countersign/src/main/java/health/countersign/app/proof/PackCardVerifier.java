@@ -8,6 +8,7 @@ import health.countersign.domain.Section;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ final class PackCardVerifier {
     private final Set<ChangeId> seen = new HashSet<>();
     private final List<Violation> flaws = new ArrayList<>();
     private final Set<Digest> attachments = new HashSet<>();
+    private final Map<ChangeId, DisclosedContent> retained = new HashMap<>();
     private long line;
     private long validContents;
 
@@ -46,7 +48,7 @@ final class PackCardVerifier {
     CardVerdict verify(PackReader pack, PackLineReader lines) throws IOException {
         for (Optional<byte[]> next = lines.next(); next.isPresent(); next = lines.next()) {
             line++;
-            verify(next.get());
+            verify(pack, next.get());
         }
         return new CardVerdict(
                 card,
@@ -56,14 +58,22 @@ final class PackCardVerifier {
                 AttachmentVerdict.of(pack, card, attachments));
     }
 
-    private void verify(byte[] json) {
-        Optional<DisclosedContent> read =
-                PackFormat.parseCanonical(json, PackFormat.CONTENT_LIMITS, DisclosedContent::of);
+    /** Returns the valid contents in the order of their changes. They are retained only if the pack has a Bundle. */
+    List<DisclosedContent> retainedContents() {
+        return changes.keySet().stream()
+                .filter(retained::containsKey)
+                .map(retained::get)
+                .toList();
+    }
+
+    private void verify(PackReader pack, byte[] json) {
+        Optional<ContentLine> read = PackFormat.parseCanonical(
+                json, PackFormat.CONTENT_LIMITS, pack.isExcerpt() ? ContentLine::ofExcerpt : ContentLine::of);
         if (read.isEmpty()) {
             addFlaw(Optional.empty(), "content-unreadable", "the line is not valid change content in canonical JSON");
             return;
         }
-        ChangeId change = read.get().change();
+        ChangeId change = read.get().disclosed().change();
         ChangeEvidence evidence = changes.get(change);
         if (evidence == null) {
             addFlaw(Optional.of(change), "content-unknown", "the card has no valid change with this id");
@@ -73,8 +83,11 @@ final class PackCardVerifier {
             addFlaw(Optional.of(change), "commitment", "the content does not match the change's commitment");
         } else {
             validContents++;
-            read.get().attachments().forEach(attachment -> attachments.add(attachment.plain()));
+            read.get().disclosed().attachments().forEach(attachment -> attachments.add(attachment.plain()));
             changes.put(change, evidence.withContent());
+            if (!pack.bundles().isEmpty()) {
+                retained.put(change, read.get().disclosed());
+            }
         }
     }
 

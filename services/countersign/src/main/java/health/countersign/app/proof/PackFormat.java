@@ -8,6 +8,7 @@ import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,24 @@ final class PackFormat {
      * proofs.
      */
     static final long VERSION_WITH_ATTACHMENTS = 3;
+
+    /** The format version of an excerpt, and of any pack that contains a FHIR Bundle. */
+    static final long VERSION_WITH_BUNDLES = 4;
+
+    /** The file with an International Patient Summary. */
+    static final String SUMMARY = "summary.json";
+
+    /** The files that can hold a FHIR Bundle, in the order in which they are verified. */
+    static final List<String> BUNDLES = List.of(SUMMARY, "record.json");
+
+    /** The signed changes of an excerpt, which is a pack without lanes. */
+    static final String CHANGES = "changes.jsonl";
+
+    /** The amendments of an excerpt. */
+    static final String AMENDMENTS = "amendments.jsonl";
+
+    /** The maximum size of a FHIR Bundle, in bytes. */
+    static final int MAX_BUNDLE_LENGTH = 256 << 20;
 
     static final String DESCRIPTION = "pack.json";
     static final String CONSORTIUM = "consortium.json";
@@ -88,17 +107,26 @@ final class PackFormat {
     }
 
     /**
-     * Returns the JSON content of the pack's description file ({@link #DESCRIPTION}). The flags {@code proofs} and
-     * {@code attachments} say what the pack contains, and determine the format version.
+     * Returns the JSON content of the pack's description file ({@link #DESCRIPTION}). The names of the pack's
+     * other files determine the format version.
      */
-    static Map<String, Object> description(int lanes, NavigableSet<CardId> cards, boolean proofs, boolean attachments) {
+    static Map<String, Object> description(int lanes, NavigableSet<CardId> cards, Collection<String> files) {
         Map<String, Object> tree = new LinkedHashMap<>();
-        long withoutAttachments = proofs ? VERSION_WITH_PROOFS : VERSION;
-        tree.put("v", attachments ? VERSION_WITH_ATTACHMENTS : withoutAttachments);
+        tree.put("v", version(files));
         tree.put("kind", KIND);
         tree.put("lanes", (long) lanes);
         tree.put("cards", List.<Object>copyOf(cards.stream().map(CardId::value).toList()));
         return tree;
+    }
+
+    private static long version(Collection<String> files) {
+        if (files.contains(CHANGES) || BUNDLES.stream().anyMatch(files::contains)) {
+            return VERSION_WITH_BUNDLES;
+        }
+        if (files.stream().anyMatch(ATTACHMENT.asMatchPredicate())) {
+            return VERSION_WITH_ATTACHMENTS;
+        }
+        return files.contains(BLOCKS) ? VERSION_WITH_PROOFS : VERSION;
     }
 
     /** Parses a line with the given reader. Returns empty if the line is malformed or is not canonical JSON. */

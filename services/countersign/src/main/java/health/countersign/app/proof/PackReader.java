@@ -54,6 +54,7 @@ public final class PackReader implements AutoCloseable {
         PackReader pack = new PackReader(zip);
         try {
             pack.checkEntries();
+            pack.checkExcerpt();
             pack.checkDescription();
             return pack;
         } catch (IOException | MalformedPackException unreadable) {
@@ -97,6 +98,13 @@ public final class PackReader implements AutoCloseable {
         }
     }
 
+    private void checkExcerpt() {
+        if (isExcerpt() != names.contains(PackFormat.AMENDMENTS) || (isExcerpt() && (lanes() > 0 || hasProofs()))) {
+            throw new MalformedPackException(
+                    "an excerpt must have changes.jsonl and amendments.jsonl, and no lanes or ledger proofs");
+        }
+    }
+
     private void registerEntry(String name) {
         Matcher card = PackFormat.CARD.matcher(name);
         Matcher attachment = PackFormat.ATTACHMENT.matcher(name);
@@ -109,6 +117,9 @@ public final class PackReader implements AutoCloseable {
         } else if (!name.equals(PackFormat.DESCRIPTION)
                 && !name.equals(PackFormat.CONSORTIUM)
                 && !name.equals(PackFormat.BLOCKS)
+                && !name.equals(PackFormat.CHANGES)
+                && !name.equals(PackFormat.AMENDMENTS)
+                && !PackFormat.BUNDLES.contains(name)
                 && !PackFormat.PROOFS.matcher(name).matches()
                 && !PackFormat.LANE.matcher(name).matches()) {
             throw new MalformedPackException("the archive contains a file that is not part of the pack format");
@@ -121,8 +132,7 @@ public final class PackReader implements AutoCloseable {
      * for byte, because a pack has only one valid encoding.
      */
     private void checkDescription() throws IOException {
-        byte[] expected =
-                CanonicalJson.bytes(PackFormat.description(lanes(), cards, hasProofs(), !attachments.isEmpty()));
+        byte[] expected = CanonicalJson.bytes(PackFormat.description(lanes(), cards, names));
         if (!Arrays.equals(document(PackFormat.DESCRIPTION), expected)) {
             throw new MalformedPackException(
                     "pack.json does not match the files in the archive, or has an unsupported format version");
@@ -157,6 +167,30 @@ public final class PackReader implements AutoCloseable {
      */
     PackLineReader proofs(int lane) throws IOException {
         return lines(PackFormat.proofs(lane), PackFormat.MAX_PROOF_LENGTH);
+    }
+
+    /** Returns whether the pack is an excerpt, which has single changes instead of lanes. */
+    boolean isExcerpt() {
+        return names.contains(PackFormat.CHANGES);
+    }
+
+    /** Returns a reader for the amendments of an excerpt. */
+    PackLineReader amendments() throws IOException {
+        return lines(PackFormat.AMENDMENTS, PackFormat.MAX_TRANSACTION_LENGTH);
+    }
+
+    /** Returns a reader for the signed changes of an excerpt. */
+    PackLineReader changes() throws IOException {
+        return lines(PackFormat.CHANGES, PackFormat.MAX_TRANSACTION_LENGTH);
+    }
+
+    /** Returns the names of the pack's files that hold FHIR Bundles. */
+    public List<String> bundles() {
+        return PackFormat.BUNDLES.stream().filter(names::contains).toList();
+    }
+
+    byte[] bundle(String name) throws IOException {
+        return document(name, PackFormat.MAX_BUNDLE_LENGTH);
     }
 
     /** Returns the cards whose contents the pack includes. */
@@ -205,9 +239,13 @@ public final class PackReader implements AutoCloseable {
     }
 
     private byte[] document(String name) throws IOException {
+        return document(name, PackFormat.MAX_DOCUMENT_LENGTH);
+    }
+
+    private byte[] document(String name, int maxLength) throws IOException {
         try (InputStream in = stream(name)) {
-            byte[] bytes = in.readNBytes(PackFormat.MAX_DOCUMENT_LENGTH + 1);
-            if (bytes.length > PackFormat.MAX_DOCUMENT_LENGTH) {
+            byte[] bytes = in.readNBytes(maxLength + 1);
+            if (bytes.length > maxLength) {
                 throw new MalformedPackException(name + " exceeds the size limit");
             }
             return bytes;

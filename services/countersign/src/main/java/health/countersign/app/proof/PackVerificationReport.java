@@ -13,22 +13,28 @@ import java.util.Optional;
  *
  * @param ledger the result of verifying the ledger blocks. It is empty if the consortium document does not name a
  *     Tendermint blockchain; the pack then cannot prove that its transactions were committed.
+ * @param excerpt the result of verifying the changes of an excerpt. It is empty for a pack with lanes.
  */
 public record PackVerificationReport(
         ConsortiumIdentityVerdict consortium,
         List<AmendmentReport> amendments,
         Optional<LedgerBlocksVerdict> ledger,
         List<LaneReport> lanes,
-        List<CardVerdict> cards) {
+        Optional<ExcerptVerdict> excerpt,
+        List<CardVerdict> cards,
+        List<BundleVerdict> bundles) {
     public PackVerificationReport {
         amendments = List.copyOf(amendments);
         lanes = List.copyOf(lanes);
         cards = List.copyOf(cards);
+        bundles = List.copyOf(bundles);
     }
 
     public boolean isValid() {
         return consortium.isValid()
                 && lanes.stream().allMatch(LaneReport::isValid)
+                && excerpt.stream().allMatch(ExcerptVerdict::isValid)
+                && bundles.stream().allMatch(BundleVerdict::isValid)
                 && cards.stream().allMatch(CardVerdict::isValid);
     }
 
@@ -41,8 +47,12 @@ public record PackVerificationReport(
         amendments.forEach(amendment -> lines.add(amendment.line()));
         ledger.ifPresent(verdict -> lines.add(verdict.line()));
         lanes.forEach(lane -> lines.addAll(lane.lines()));
+        excerpt.ifPresent(verdict -> lines.addAll(verdict.lines()));
         cards.forEach(card -> lines.addAll(card.lines()));
+        bundles.forEach(bundle -> lines.addAll(bundle.lines()));
         cards.forEach(card -> lines.addAll(card.evidence()));
+        bundles.forEach(bundle -> lines.add(bundle.limits()));
+        excerpt.ifPresent(verdict -> lines.add(ExcerptVerdict.LIMITS));
         lines.add(isValid() ? "verified" : "NOT VERIFIED");
         return lines;
     }
@@ -60,6 +70,11 @@ public record PackVerificationReport(
         tree.put("ledger", ledger.map(LedgerBlocksVerdict::tree).orElse(null));
         tree.put("lanes", lanes.stream().<Object>map(LaneReport::tree).toList());
         tree.put("cards", cards.stream().<Object>map(CardVerdict::tree).toList());
+        excerpt.ifPresent(verdict -> tree.put("excerpt", verdict.tree()));
+        if (!bundles.isEmpty()) {
+            tree.put(
+                    "bundles", bundles.stream().<Object>map(BundleVerdict::tree).toList());
+        }
         return tree;
     }
 }

@@ -50,7 +50,33 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
                     "the archive contains ledger proofs, but its consortium file does not identify a"
                             + " Tendermint chain to check them against");
         }
-        return verify(consortium, consortiumVerdict(consortium, trusted.isPresent()), onVerified);
+        ConsortiumIdentityVerdict verdict = consortiumVerdict(consortium, trusted.isPresent());
+        return pack.isExcerpt() ? verifyExcerpt(consortium, verdict) : verify(consortium, verdict, onVerified);
+    }
+
+    private PackVerificationReport verifyExcerpt(Consortium consortium, ConsortiumIdentityVerdict verdict)
+            throws IOException {
+        ExcerptVerifier verifier = new ExcerptVerifier(consortium, signatures);
+        ExcerptVerdict excerpt = verifier.verify(pack);
+        SignedEntryIndex signed = new SignedEntryIndex();
+        List<CardVerdict> cards = cards(verifier.validChanges(), signed);
+        return new PackVerificationReport(
+                verdict,
+                AmendmentReport.upTo(verifier.latestEpoch()),
+                Optional.empty(),
+                List.of(),
+                Optional.of(excerpt),
+                cards,
+                bundles(signed, verifier.validChanges()));
+    }
+
+    /** Verifies the pack's FHIR Bundles. A Bundle can span several cards, so it is skipped if only one is verified. */
+    private List<BundleVerdict> bundles(SignedEntryIndex signed, List<ChangeEvidence> validChanges) throws IOException {
+        List<BundleVerdict> verdicts = new ArrayList<>();
+        for (String file : only.isPresent() ? List.<String>of() : pack.bundles()) {
+            verdicts.add(BundleVerifier.verify(file, pack.bundle(file), signed, validChanges));
+        }
+        return verdicts;
     }
 
     private PackVerificationReport verify(Consortium consortium, ConsortiumIdentityVerdict verdict, Runnable onVerified)
@@ -77,8 +103,16 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
         }
         List<AmendmentReport> amendments =
                 AmendmentReport.upTo(verifier.epochs().latest().epoch());
+        SignedEntryIndex signed = new SignedEntryIndex();
+        List<CardVerdict> cards = cards(validChanges, signed);
         return new PackVerificationReport(
-                verdict, amendments, blocks.map(PackBlockVerifier::verdict), lanes, cards(validChanges));
+                verdict,
+                amendments,
+                blocks.map(PackBlockVerifier::verdict),
+                lanes,
+                Optional.empty(),
+                cards,
+                bundles(signed, validChanges));
     }
 
     /**
@@ -122,13 +156,16 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
         return only.map(Set::of).orElseGet(pack::cards);
     }
 
-    private List<CardVerdict> cards(List<ChangeEvidence> validChanges) throws IOException {
+    /** Verifies the cards. If the pack has a Bundle, their valid contents are added to {@code signed}. */
+    private List<CardVerdict> cards(List<ChangeEvidence> validChanges, SignedEntryIndex signed) throws IOException {
         Map<CardId, List<ChangeEvidence>> changes = validChanges.stream()
                 .collect(Collectors.groupingBy(change -> change.header().card()));
         List<CardVerdict> cards = new ArrayList<>();
         for (CardId card : cards()) {
             try (PackLineReader lines = pack.card(card)) {
-                cards.add(new PackCardVerifier(card, changes.getOrDefault(card, List.of())).verify(pack, lines));
+                PackCardVerifier verifier = new PackCardVerifier(card, changes.getOrDefault(card, List.of()));
+                cards.add(verifier.verify(pack, lines));
+                verifier.retainedContents().forEach(content -> signed.add(card, content));
             }
         }
         return cards;
@@ -165,6 +202,12 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
 
     private static PackVerificationReport failedReport(ConsortiumIdentityVerdict.Violation violation) {
         return new PackVerificationReport(
-                ConsortiumIdentityVerdict.of(violation), List.of(), Optional.empty(), List.of(), List.of());
+                ConsortiumIdentityVerdict.of(violation),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 }

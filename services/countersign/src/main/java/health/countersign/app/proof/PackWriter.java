@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -108,6 +109,11 @@ public final class PackWriter implements AutoCloseable {
                 .map(this::stagingPath);
     }
 
+    /** Adds an International Patient Summary, as the FHIR API returned it. */
+    void addSummary(byte[] bundle) throws IOException {
+        Files.write(stagingPath(PackFormat.SUMMARY), bundle);
+    }
+
     /**
      * Returns whether it is safe to overwrite the file with a pack. It is safe if the file is empty or starts like a
      * ZIP file.
@@ -126,31 +132,31 @@ public final class PackWriter implements AutoCloseable {
         // cannot read the patient data in the pack.
         Path temporary = Files.createTempFile(directory, "pack-", ".zip");
         try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(temporary)))) {
-            byte[] description = CanonicalJson.bytes(PackFormat.description(
-                    lanes.size(), cards.navigableKeySet(), !proofs.isEmpty(), !attachments.isEmpty()));
-            entry(zip, PackFormat.DESCRIPTION).write(description);
+            List<String> files = stagedFiles();
+            entry(zip, PackFormat.DESCRIPTION)
+                    .write(CanonicalJson.bytes(PackFormat.description(lanes.size(), cards.navigableKeySet(), files)));
             entry(zip, PackFormat.CONSORTIUM).write(consortium);
-            for (int lane = 0; lane < lanes.size(); lane++) {
-                copy(zip, PackFormat.lane(lane));
-            }
-            if (!proofs.isEmpty()) {
-                copy(zip, PackFormat.BLOCKS);
-            }
-            for (int lane = 0; lane < proofs.size() - 1; lane++) {
-                copy(zip, PackFormat.proofs(lane));
-            }
-            for (CardId card : cards.keySet()) {
-                copy(zip, PackFormat.card(card));
-            }
-            for (String attachment : attachments) {
-                copy(zip, attachment);
+            for (String file : files) {
+                Files.copy(stagingPath(file), entry(zip, file));
             }
         }
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private void copy(ZipOutputStream zip, String name) throws IOException {
-        Files.copy(stagingPath(name), entry(zip, name));
+    /** Returns the names of the collected files, in the order in which the archive lists them. */
+    private List<String> stagedFiles() {
+        List<String> files = new ArrayList<>();
+        IntStream.range(0, lanes.size()).mapToObj(PackFormat::lane).forEach(files::add);
+        if (!proofs.isEmpty()) {
+            files.add(PackFormat.BLOCKS);
+            IntStream.range(0, lanes.size()).mapToObj(PackFormat::proofs).forEach(files::add);
+        }
+        cards.keySet().stream().map(PackFormat::card).forEach(files::add);
+        files.addAll(attachments);
+        if (Files.exists(stagingPath(PackFormat.SUMMARY))) {
+            files.add(PackFormat.SUMMARY);
+        }
+        return files;
     }
 
     private static OutputStream entry(ZipOutputStream zip, String name) throws IOException {

@@ -67,9 +67,7 @@ final class InMemoryPackEditor {
             }
             lanes += PackFormat.LANE.matcher(name).matches() ? 1 : 0;
         }
-        return put(
-                "pack.json",
-                CanonicalJson.bytes(PackFormat.description(lanes, cards, files.containsKey(PackFormat.BLOCKS), false)));
+        return put("pack.json", CanonicalJson.bytes(PackFormat.description(lanes, cards, files.keySet())));
     }
 
     /** Edits the lines of a file. */

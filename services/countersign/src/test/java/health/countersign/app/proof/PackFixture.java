@@ -30,6 +30,7 @@ import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.ledger.Transaction;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,7 +110,32 @@ public final class PackFixture {
     }
 
     private Header header(Section section, CardId cardId, List<Touch> touches, List<ChangeId> requires) {
-        List<DisclosedContent.Leaf> leaves = leaves(1 + random.nextInt(3));
+        return header(section, cardId, touches, requires, leaves(1 + random.nextInt(3)));
+    }
+
+    /** Returns an approved change that writes FHIR resources. Each is given as its "Type/id" and its JSON. */
+    EndorsedChange write(CardId cardId, String... namesAndResources) {
+        List<DisclosedContent.Leaf> leaves = new ArrayList<>();
+        for (int i = 0; i < namesAndResources.length; i += 2) {
+            String[] name = namesAndResources[i].split("/", -1);
+            Stream.of(namesAndResources[i + 1], name[0], name[1], "", "", "", "")
+                    .map(value -> Bytes.of(value.getBytes(StandardCharsets.UTF_8)))
+                    .forEach(value -> leaves.add(new DisclosedContent.Leaf(Bytes.of(bytes(32)), value)));
+        }
+        Touch touch = new Touch(TouchKey.of(bytes(32), namesAndResources[0]), Optional.empty());
+        return endorsed(header(Section.IDENTITY, cardId, List.of(touch), List.of(), leaves));
+    }
+
+    DisclosedContent contentOf(EndorsedChange change) {
+        return contents.get(change.id());
+    }
+
+    private Header header(
+            Section section,
+            CardId cardId,
+            List<Touch> touches,
+            List<ChangeId> requires,
+            List<DisclosedContent.Leaf> leaves) {
         Digest commitment = new DisclosedContent(new ChangeId("0".repeat(64)), leaves).commitment();
         Header header = new Header(
                 members.consortium().document().version(),
