@@ -242,6 +242,35 @@ public final class FhirReader {
         return types.isEmpty() ? "" : " by " + String.join(", ", types);
     }
 
+    /** Opens the linked cards of a Patient. Fails with 403 if this organization cannot read medical entries. */
+    public MedicalRecordReader medicalRecord(String patient) {
+        CurrentResourceVersion found = requireResource("Patient", patient);
+        searchVisibility.require("Condition");
+        return new MedicalRecordReader(resources, access, searchVisibility, baseUrl, found.card());
+    }
+
+    /** Opens the linked cards of the one person whom a search for Patients finds. Fails with 404 or 412 otherwise. */
+    public MedicalRecordReader medicalRecord(SearchQuery patients) {
+        require("Patient");
+        searchVisibility.require("Condition");
+        SearchResult found = new ResourceSearch(resources, access, searchVisibility, baseUrl).find(patients);
+        List<CardId> cards =
+                found.matches().stream().map(match -> match.resource().card()).toList();
+        if (cards.isEmpty()) {
+            throw Problems.notFound();
+        }
+        if (found.next().isPresent()
+                || !new LinkedCardFinder(resources).of(cards.get(0)).containsAll(cards)) {
+            throw new ProblemException(
+                    412,
+                    "several-matches",
+                    "Several matches",
+                    "Several patients have this identifier. Add its system, as in identifier=system|value, or use"
+                            + " the id of the Patient.");
+        }
+        return new MedicalRecordReader(resources, access, searchVisibility, baseUrl, cards.get(0));
+    }
+
     /** Runs {@code $everything}: returns a page of all resources of a patient that the caller may read. */
     public Page everything(String patient, Set<String> types, long since, PageRequest page, String query) {
         Set<CardId> cards =
