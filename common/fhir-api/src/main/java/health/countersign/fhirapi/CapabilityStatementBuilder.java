@@ -244,7 +244,11 @@ record CapabilityStatementBuilder(LocalMember self, FhirSettings settings) {
         SearchParameterRegistry.r4().of(type).values().stream()
                 .sorted(Comparator.comparing(SearchParameter::name))
                 .forEach(parameter -> parameter(parameters, parameter.name(), parameter.kind()));
-        ArrayNode operations = resource.putArray("operation");
+        addOperations(resource.putArray("operation"), type);
+        return resource;
+    }
+
+    private void addOperations(ArrayNode operations, String type) {
         operation(operations, "Resource", "validate");
         operation(operations, "Resource", "meta");
         if (type.equals("Patient")) {
@@ -253,12 +257,15 @@ record CapabilityStatementBuilder(LocalMember self, FhirSettings settings) {
             if (settings.bulkExport()) {
                 exportOperation(operations, "patient-export");
             }
+            operations
+                    .addObject()
+                    .put("name", "summary")
+                    .put("definition", "http://hl7.org/fhir/uv/ips/OperationDefinition/summary");
         } else if (type.equals("Observation")) {
             operation(operations, type, "lastn");
         } else if (type.equals("CoverageEligibilityRequest")) {
             operation(operations, type, "submit");
         }
-        return resource;
     }
 
     private static void operation(ArrayNode operations, String type, String name) {

@@ -39,7 +39,12 @@ record FhirOperationsApi(
     void mount(Router router) {
         MatchApi matches = new MatchApi(reads.self(), store, requests, reads.auditor());
         for (String dollar : List.of("$", "%24")) {
-            for (String path : List.of("Patient/:id/$everything", "Observation/$lastn", ":type/:id/$meta")) {
+            for (String path : List.of(
+                    "Patient/:id/$everything",
+                    "Patient/:id/$summary",
+                    "Patient/$summary",
+                    "Observation/$lastn",
+                    ":type/:id/$meta")) {
                 router.get("/fhir/" + path.replace("$", dollar)).handler(this::read);
                 router.post("/fhir/" + path.replace("$", dollar)).handler(this::read);
             }

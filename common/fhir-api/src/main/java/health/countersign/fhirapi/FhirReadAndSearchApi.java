@@ -83,7 +83,8 @@ public record FhirReadAndSearchApi(
 
     /**
      * Executes a read and records it in the audit log. All reads go through this method. A read that results in 404 is
-     * recorded too, because it reveals that an id does not exist.
+     * recorded too, because it reveals that an id does not exist. A 412 reveals that several patients share an
+     * identifier.
      */
     private Future<ReadRequest.Result> read(
             Caller caller,
@@ -100,7 +101,9 @@ public record FhirReadAndSearchApi(
                                 purpose)
                         .map(result))
                 .recover(failure -> AccessAuditor.auditFailure(
-                        failure, 404, () -> auditor.record(caller, List.of(), AUDIT_PREFIX + request.path(), purpose)));
+                        failure, 404, () -> auditor.record(caller, List.of(), AUDIT_PREFIX + request.path(), purpose)))
+                .recover(failure -> AccessAuditor.auditFailure(
+                        failure, 412, () -> auditor.record(caller, List.of(), AUDIT_PREFIX + request.path(), purpose)));
     }
 
     /**

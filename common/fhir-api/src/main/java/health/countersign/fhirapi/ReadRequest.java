@@ -11,6 +11,7 @@ import health.countersign.fhirapi.response.UnsupportedInteractionCheck;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.PageRequest;
 import health.countersign.fhirapi.search.SearchQuery;
+import health.countersign.fhirapi.summary.SummaryRequest;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -63,6 +64,11 @@ record ReadRequest(String path, SmartScopeOperation permission, Function<FhirRea
                     text,
                     SmartScopeOperation.SEARCH,
                     everything(path.get(1), parameters).andThen(Result::of));
+        }
+        if (SummaryRequest.matches(path)) {
+            SummaryRequest summary = SummaryRequest.of(path, parameters);
+            return new ReadRequest(
+                    summary.auditPath(), SmartScopeOperation.SEARCH, reader -> Result.of(summary.run(reader)));
         }
         if (path.size() == 3 && path.get(2).equals("$meta")) {
             UnsupportedInteractionCheck.requireSupported(type);

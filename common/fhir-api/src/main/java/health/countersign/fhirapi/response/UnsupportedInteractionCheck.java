@@ -40,7 +40,8 @@ public final class UnsupportedInteractionCheck {
     private static Optional<String> suggestAlternative(String method, List<String> path) {
         if (path.stream().anyMatch(part -> part.startsWith("$"))) {
             return Optional.of("This operation is not supported. Supported with GET or POST:"
-                    + " Patient/[id]/$everything, Observation/$lastn, [type]/[id]/$meta."
+                    + " Patient/[id]/$everything, Patient/[id]/$summary, Patient/$summary,"
+                    + " Observation/$lastn, [type]/[id]/$meta."
                     + " Supported with POST only: [type]/$validate, Patient/$match, Patient/$check-erased,"
                     + " CoverageEligibilityRequest/$submit. Supported outside a Bundle, if enabled: $export,"
                     + " Patient/$export, Group/[id]/$export.");

@@ -92,6 +92,13 @@ final class FhirAccessMatrixRows {
                     method + " /fhir/Patient/:id/" + dollar + "everything",
                     () -> own.expect(method, UNKNOWN_PATIENT + "/" + dollar + "everything", 404));
             rows.put(
+                    method + " /fhir/Patient/:id/" + dollar + "summary",
+                    () -> own.expect(method, UNKNOWN_PATIENT + "/" + dollar + "summary", 404));
+            String summary = "/fhir/Patient/" + dollar + "summary";
+            rows.put(
+                    method + " " + summary,
+                    () -> own.expect(method, summary + "?identifier=nobody", medical ? 404 : 403));
+            rows.put(
                     method + " /fhir/:type/:id/" + dollar + "meta",
                     () -> own.expect(method, UNKNOWN_PATIENT + "/" + dollar + "meta", 404));
         }
