@@ -12,6 +12,7 @@ import health.countersign.app.proof.AttachmentFetcher;
 import health.countersign.app.proof.ContentFetcher;
 import health.countersign.app.proof.PackExporter;
 import health.countersign.app.proof.PackWriter;
+import health.countersign.app.proof.SummaryExporter;
 import health.countersign.app.verify.BlockScanner;
 import health.countersign.client.ProblemException;
 import health.countersign.domain.CardId;
@@ -28,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -48,12 +50,14 @@ import picocli.CommandLine.Option;
         footer = {
             "  countersign export --tendermint http://127.0.0.1:26657 --out cards.zip",
             "  countersign export --card 6f1c2f0e-… --out cards.zip",
+            "  countersign export --card 6f1c2f0e-… --summary --out summary.zip",
             "  countersign export --out lanes.zip   all signatures, no contents",
             "  countersign export --card 6f1c2f0e-… --as insurer --out claim.zip"
         },
         exitCodeList = {
             "0:The pack was written.",
-            "1:The organization has no such card, or the ledger contains none of the consortium's lanes.",
+            "1:The organization has no such card or cannot export its summary, or the ledger contains none of the"
+                    + " consortium's lanes.",
             "2:Invalid usage, or the file cannot be written.",
             "3:Cannot reach the service or the ledger."
         })
@@ -71,6 +75,12 @@ public final class ExportPackCommand extends ServiceCommand {
             names = "--restricted",
             description = "Also include the contents of restricted changes that the organization can read.")
     private boolean restricted;
+
+    @Option(
+            names = "--summary",
+            description = "Also include the patient's International Patient Summary, whose entries 'verify' checks."
+                    + " Requires exactly one --card. The pack still contains the whole card.")
+    private boolean summary;
 
     @Option(
             names = "--out",
@@ -103,9 +113,8 @@ public final class ExportPackCommand extends ServiceCommand {
         }
         Vertx vertx = Vertx.vertx();
         try (PackWriter pack = new PackWriter(out, consortium.lanes().size())) {
-            PackExporter export = new PackExporter(pack);
-            exportContents(vertx, export, requested);
-            exportLanes(vertx, export, consortium, api);
+            exportContents(vertx, pack, requested);
+            exportLanes(vertx, new PackExporter(pack), consortium, api);
             pack.finish(file);
         } catch (IOException unwritable) {
             throw CommandFailure.usage("cannot write the pack %s".formatted(out), unwritable);
@@ -130,6 +139,9 @@ public final class ExportPackCommand extends ServiceCommand {
     }
 
     private NavigableSet<CardId> requestedCards() {
+        if (summary && cards.size() != 1) {
+            throw CommandFailure.usage("--summary describes one patient; pass exactly one --card");
+        }
         return cards.stream().map(ArgumentCheck::card).collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -138,13 +150,16 @@ public final class ExportPackCommand extends ServiceCommand {
      * Otherwise, if a change is committed between the two steps, the pack could contain the change's data without its
      * ledger transaction.
      */
-    private void exportContents(Vertx vertx, PackExporter export, NavigableSet<CardId> requested) throws IOException {
+    private void exportContents(Vertx vertx, PackWriter pack, NavigableSet<CardId> requested) throws IOException {
         if (requested.isEmpty()) {
             return;
         }
         Console console = Console.of(spec);
         URI service = caller.service();
         ContentFetcher fetcher = new ContentFetcher(CallerOptions.client(vertx, service, caller.token()), restricted);
+        PackExporter export = new PackExporter(pack);
+        Optional<SummaryExporter> summaryExport =
+                summary ? Optional.of(new SummaryExporter(fetcher)) : Optional.empty();
         AttachmentFetcher attachments = new AttachmentFetcher(service, caller.token());
         // Pass 0 (unknown) as the progress total. The number of cards is not known in advance, because the export
         // discovers further cards of the same patients while it runs.
@@ -154,9 +169,13 @@ public final class ExportPackCommand extends ServiceCommand {
                             (card, wanted) -> CallerOptions.callOrFail(service, () -> fetcher.fetch(card, wanted)),
                             (card, fetchedContents) -> {
                                 export.addCard(card, fetchedContents.contents(), attachments::fetch);
+                                summaryExport.ifPresent(exporter -> exporter.addCard(card, fetchedContents.contents()));
                                 progress.step();
                             })
                     .export(requested);
+            if (summaryExport.isPresent()) {
+                exportSummary(summaryExport.get(), pack, requested.first());
+            }
         } catch (ProblemException refused) {
             throw new CommandFailure(ExitCode.NO, refused.getMessage(), refused);
         } catch (MalformedException malformed) {
@@ -164,6 +183,17 @@ public final class ExportPackCommand extends ServiceCommand {
                     "%s did not return a valid Countersign response: %s".formatted(service, malformed.getMessage()),
                     malformed);
         }
+    }
+
+    private void exportSummary(SummaryExporter exporter, PackWriter pack, CardId card) throws IOException {
+        byte[] bundle = CallerOptions.callOrFail(caller.service(), () -> exporter.fetch(card));
+        long entries = exporter.addTo(pack, bundle)
+                .orElseThrow(() -> CommandFailure.no("the summary does not match the exported contents, probably"
+                        + " because the record changed during the export; run the command again"));
+        Console console = Console.of(spec);
+        console.line("summary.json: %,d signed entries".formatted(entries));
+        console.line("  The pack proves these entries. It does not prove that no entry was left out of the summary.");
+        console.line("  warning: the pack contains whole changes of the card, so it reveals more than the summary");
     }
 
     private void exportLanes(Vertx vertx, PackExporter export, Consortium consortium, URI api) throws IOException {
