@@ -87,7 +87,7 @@ record CardReadPolicy(Caller caller) {
      * Returns whether the token reaches the cards of all patients. A token that names a patient stays limited to that
      * patient, even if it also has scopes such as {@code user/Practitioner.rs}.
      */
-    private boolean readsAllCards() {
+    boolean readsAllCards() {
         return caller.hasScope(ApiScopes.READ) || (caller.patients().isEmpty() && !caller.isGuardian());
     }
 

@@ -3,9 +3,12 @@ package health.countersign.restapi;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import health.countersign.domain.Batch;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.EndorsedChange;
 import health.countersign.ledger.Transaction;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
@@ -18,11 +21,13 @@ import health.countersign.member.view.CardProofBuilder.Page;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -64,7 +69,27 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
         CardReadPolicy reader = CardReadPolicy.ofFilteredRoute(context, self.id());
         CardId card = RequestParameterParser.card(context);
         ChangeId change = RequestParameterParser.change(context);
-        prove(context, reader, card, "proof " + change.hex(), builder -> builder.single(card, change));
+        if (card.isDirectory() && !reader.readsAllCards()) {
+            proveProviderToPatient(context, reader, card, change);
+        } else {
+            prove(context, reader, card, "proof " + change.hex(), builder -> builder.single(card, change));
+        }
+    }
+
+    /**
+     * Proves a change of a provider directory to a patient, who needs it to prove her own record. The rest of the
+     * ledger transaction concerns other patients, so the response has only this change and its consortium version.
+     */
+    private void proveProviderToPatient(RoutingContext context, CardReadPolicy reader, CardId card, ChangeId change) {
+        store.read(session -> new CardProofBuilder(self, session, reader.entries(session)).single(card, change))
+                .map(page -> page.changes().stream()
+                        .filter(DisclosedChange::hasContent)
+                        .findFirst()
+                        .orElseThrow(Problems::notFound))
+                .compose(disclosed -> ledger.fetch(List.of(disclosed.place().transaction()))
+                        .compose(found -> store.compute(() -> response(card, disclosed, found.get(0)))))
+                .compose(response -> response.send(context))
+                .onFailure(context::fail);
     }
 
     private void prove(
@@ -132,6 +157,20 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
             ChangeId last = changes.get(changes.size() - 1).place().change();
             body.put("next", "/v1/cards/%s/proof?after=%s".formatted(card.value(), last.hex()));
         }
+        return ReadApi.json(body);
+    }
+
+    private static ApiResponse response(CardId card, DisclosedChange disclosed, Transaction transaction) {
+        Batch batch = Batch.of(transaction.metadata());
+        List<Object> changes = batch.changes().stream()
+                .filter(change -> change.id().equals(disclosed.place().change()))
+                .<Object>map(EndorsedChange::tree)
+                .toList();
+        Map<String, Object> metadata = Map.of("consortium", batch.tree().get("consortium"), "changes", changes);
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("card", card.value());
+        body.putArray("changes").add(disclosed.tree());
+        body.putArray("transactions")
+                .addRawValue(new RawValue(CanonicalJson.text(Map.of("id", transaction.id(), "metadata", metadata))));
         return ReadApi.json(body);
     }
 }

@@ -72,6 +72,11 @@ public record CardProofBuilder(LocalMember self, SqlSession session, ResourceAcc
             return maskedLeaves.isEmpty() ? tree : tree.set("maskedLeaves", maskedLeaves);
         }
 
+        /** Returns whether at least one entry is disclosed. */
+        public boolean hasContent() {
+            return !leaves.isEmpty() || !maskedLeaves.isEmpty();
+        }
+
         private long length() {
             return Stream.concat(leaves.valueStream(), maskedLeaves.valueStream())
                     .mapToLong(leaf -> leaf.path(1).asText().length())

@@ -1,0 +1,73 @@
+// The section of the sharing tab in which a user downloads the summary or the whole record, with or without proof.
+
+import { el } from '../element.js';
+import { button, part, quiet } from '../parts.js';
+import { words } from './words.js';
+
+/** @typedef {import('../view.js').View} View */
+
+/** How long a browser may take to start reading a downloaded file, in milliseconds. */
+const URL_LIFETIME = 60_000;
+
+/** @type {(name: string, blob: Blob) => void} */
+function save(name, blob) {
+  const href = URL.createObjectURL(blob);
+  el('a', { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), URL_LIFETIME);
+}
+
+/**
+ * Downloads one file and returns its name. The name does not identify the patient.
+ *
+ * @type {(view: View, options: {kind: 'summary' | 'record', withProof: boolean, restricted: boolean}) => Promise<string>}
+ */
+async function download(view, { kind, withProof, restricted }) {
+  const { fetchRecord, fetchSummary } = await import('./bundles.js');
+  const bundle = await (kind === 'summary' ? fetchSummary(view, restricted) : fetchRecord(view));
+  const name = withProof ? `${kind}-with-proof.zip` : `${kind}.json`;
+  save(name, withProof
+    ? await (await import('./excerpt.js')).buildExcerpt(view, `${kind}.json`, bundle)
+    : new Blob([bundle], { type: 'application/fhir+json' }));
+  return name;
+}
+
+/** @param {View} view */
+export function downloadPart(view) {
+  if (view.record.isErased || !view.record.of('Patient').length) return null;
+  const status = el('p', { role: 'status' });
+  const alert = el('div', { role: 'alert' });
+  const restricted = /** @type {HTMLInputElement} */ (el('input', { type: 'checkbox', checked: '' }));
+  let isBusy = false;
+
+  /** @type {(text: string, kind: 'summary' | 'record', withProof: boolean) => HTMLElement} */
+  const action = (text, kind, withProof) => button(text, async () => {
+    if (isBusy) return;
+    isBusy = true;
+    alert.replaceChildren();
+    status.textContent = words.preparing;
+    try {
+      status.textContent = words.saved(await download(view, { kind, withProof, restricted: restricted.checked }));
+    } catch (/** @type {any} */ problem) {
+      status.textContent = '';
+      alert.append(el('p', { class: 'alarm' }, `${words.failed} ${problem.message} `, problem.detail && el('span', { lang: 'en' }, problem.detail)));
+    } finally {
+      isBusy = false;
+    }
+  });
+
+  return part(words.title, el('div', { class: 'download' },
+    quiet(words.unencrypted),
+    view.record.reads('medical') && [
+      el('h3', {}, words.summary),
+      el('p', {}, words.summaryHint),
+      view.consortium.enforcesRestrictions && el('label', {}, restricted, words.withRestricted),
+      el('div', {}, action(words.downloadSummary, 'summary', false), action(words.downloadSummaryProof, 'summary', true)),
+    ],
+    el('h3', {}, words.record),
+    el('p', {}, words.recordHint),
+    el('div', {}, action(words.downloadRecord, 'record', false), action(words.downloadRecordProof, 'record', true)),
+    status,
+    alert,
+    el('details', {}, el('summary', {}, words.about), el('p', {}, words.proves), el('p', {}, words.provesNot), el('p', {}, words.howToVerify),
+      el('p', {}, el('code', {}, 'countersign verify --pack record-with-proof.zip --consortium consortium.json')))));
+}
