@@ -7,6 +7,7 @@ import { summaryTab } from './chart/summary.js';
 import { visitsTab } from './chart/visits.js';
 import { consentPart } from './consent.js';
 import { DOCUMENT_TYPES, documentsTab } from './documents/tab.js';
+import { downloadPart } from './download/download.js';
 import { emergencyHistoryPart } from './emergency-history.js';
 import { historyPart } from './history.js';
 import { onScreen } from './parts.js';
@@ -39,6 +40,7 @@ const hasSummary = ({ record }) => !record.isErased && record.reads('medical');
  */
 const sharing = (view) => [
   !view.record.isErased && mayRead(view.claims, 'Consent') && [sharingPart(view), restrictedEntriesPart(view), consentPart(view), emergencyHistoryPart(view)],
+  downloadPart(view),
   !view.isLimited && readsPart(view),
 ];
 
@@ -62,6 +64,6 @@ export const TABS = [
   { id: 'documents', isShown: reads('medical', ...DOCUMENT_TYPES), render: documentsTab },
   { id: 'visits', isShown: reads('medical', 'Encounter', 'Appointment'), render: visitsTab },
   { id: 'billing', isShown: reads('billing', 'Claim', 'ClaimResponse', 'ExplanationOfBenefit', 'PaymentNotice'), render: (view) => [billingTab(view), !hasSummary(view) && onScreen(otherEntriesPart(view))] },
-  { id: 'sharing', isShown: (view) => !view.isLimited || mayRead(view.claims, 'Consent'), render: sharing },
+  { id: 'sharing', isShown: (view) => !view.isLimited || mayRead(view.claims, 'Consent', 'Patient'), render: sharing },
   { id: 'history', isShown: () => true, render: history },
 ];

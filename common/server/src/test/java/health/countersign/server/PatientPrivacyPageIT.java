@@ -327,7 +327,7 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
         assertThat(page.locator("main")).containsText("only part of this record. Not shown: Allergies, Medications");
         record.assertVerification("All 2 entries are " + VERIFIED);
         assertThat(record.badge()).containsText("Partly verified");
-        assertThat(record.tabs()).hasText(new String[] {"Summary", "Visits", "History"});
+        assertThat(record.tabs()).hasText(new String[] {"Summary", "Visits", "Sharing", "History"});
         assertThat(record.section("History", "Version history")).containsText("Annual checkup");
         record.assertNowhere("Asthma");
         record.assertNowhere("Migraine");
