@@ -1794,6 +1794,9 @@ paths:
       description: |
         Returns the proof of one committed change, in the same format as `/v1/cards/{card}/proof`. The request is
         recorded in the audit log.
+
+        A patient or guardian can also request a change of a provider directory whose entries the token may read. The
+        transaction then has only `id`, `metadata.consortium` and that one change in `metadata.changes`.
       security: [{token: ["cards:read"]}]
       parameters: [$ref: "#/components/parameters/Purpose"]
       responses:
