@@ -18,6 +18,8 @@ const WAIT_SECONDS = 20;
 const LINKED_WAIT_SECONDS = 3;
 const MIN_POLL_MILLIS = 500;
 
+const isPaused = () => document.hidden || document.querySelector('dialog form') !== null;
+
 /** Follows the successive views of one open record. */
 export class LiveUpdater {
   /** Tells the user that the record on the screen is, or may be, out of date. */
@@ -38,10 +40,10 @@ export class LiveUpdater {
     if (Date.now() - started > QUIET_MILLIS) this.#delayMillis = FIRST_DELAY_MILLIS;
     while (!view.signal.aborted) {
       this.#notify(words.live.changed, ' ', button(words.live.show, view.refresh));
-      await sleep(this.#delayMillis);
       // A hidden tab has no reader, and an open form refreshes the record when it closes.
-      while (!view.signal.aborted && (document.hidden || document.querySelector('dialog form'))) await sleep(MIN_POLL_MILLIS);
-      if (view.signal.aborted) return;
+      while (!view.signal.aborted && isPaused()) await sleep(MIN_POLL_MILLIS);
+      await sleep(this.#delayMillis);
+      if (view.signal.aborted || isPaused()) continue;
       this.#delayMillis = Math.min(this.#delayMillis * 2, MAX_DELAY_MILLIS);
       await view.refresh();
     }

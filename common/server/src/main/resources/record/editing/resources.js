@@ -200,7 +200,7 @@ export function vitalSigns(values, { patient, user }) {
 export const documentReference = (values, { patient, user, now }, attachment) => resource('DocumentReference', {
   status: 'current',
   docStatus: values.docStatus,
-  type: values.type in FILE_TYPES ? concept(LOINC, ...FILE_TYPES[values.type]) : concept(`${HL7}/v3-NullFlavor`, 'UNK', 'unknown'),
+  type: values.type in FILE_TYPES ? concept(LOINC, ...FILE_TYPES[values.type]) : { ...concept(`${HL7}/v3-NullFlavor`, 'UNK'), text: values.title },
   category: [concept('http://hl7.org/fhir/us/core/CodeSystem/us-core-documentreference-category', 'clinical-note', 'Clinical Note')],
   subject: patient,
   date: localDateTime(now),

@@ -5,7 +5,7 @@ import { sleep } from '../server.js';
 import { words } from './words.js';
 
 /** @typedef {keyof typeof words.signatures} SignatureState */
-/** @typedef {{author: string, final: boolean, approvals: {organization: string}[], refusals: {organization: string}[], awaiting: string[]}} Progress */
+/** @typedef {{author: string, final: boolean, approvals: {organization: string, basis: string}[], refusals: {organization: string}[], awaiting: string[]}} Progress */
 
 const FIRST_PAUSE_MILLIS = 60;
 const MAX_PAUSE_MILLIS = 2000;
@@ -15,7 +15,7 @@ const BACKOFF_FACTOR = 1.3;
 const LATE_PAUSES_MILLIS = [400, 1000, 2000];
 
 /** @type {Record<SignatureState, string>} */
-const SYMBOLS = { author: '✓', approved: '✓', refused: '✕', waiting: '…', silent: '–' };
+const SYMBOLS = { author: '✓', approved: '✓', blind: '✓', refused: '✕', waiting: '…', silent: '–' };
 
 /** The signatures of one change that this organization submitted. */
 export class SignatureList {
@@ -57,7 +57,7 @@ export class SignatureList {
   show({ author, final, approvals, refusals, awaiting }) {
     this.#isFinal ||= final;
     this.#set(author, 'author');
-    approvals.forEach(({ organization }) => this.#set(organization, 'approved'));
+    approvals.forEach(({ organization, basis }) => this.#set(organization, basis === 'header' ? 'blind' : 'approved'));
     refusals.forEach(({ organization }) => this.#set(organization, 'refused'));
     awaiting.filter((organization) => !this.#rows.has(organization)).forEach((organization) => this.#set(organization, 'waiting'));
     if (!this.#isFinal) return;

@@ -60,7 +60,10 @@ const en = {
     fileSize: 'Select a file that is not empty and has at most 10 MB.',
   },
   signatureList: 'Signatures',
-  signatures: { author: 'signed', approved: 'countersigned', refused: 'refused', waiting: 'has not responded yet', silent: 'did not respond before the decision' },
+  signatures: {
+    author: 'signed', approved: 'countersigned', blind: 'countersigned without access to the content', refused: 'refused',
+    waiting: 'has not responded yet', silent: 'did not respond before the decision',
+  },
   notSaved: 'The change was not saved. Your input is still here.',
   unknownOutcome: 'It is not known whether the change was saved. Submit it again. It will not be saved twice.',
   unsaved: 'Your text has not been saved. Close the form again to discard it.',
@@ -132,8 +135,8 @@ const de = {
   },
   signatureList: 'Signaturen',
   signatures: {
-    author: 'hat signiert', approved: 'hat gegengezeichnet', refused: 'hat abgelehnt', waiting: 'hat noch nicht geantwortet',
-    silent: 'hat vor der Entscheidung nicht geantwortet',
+    author: 'hat signiert', approved: 'hat gegengezeichnet', blind: 'hat ohne Zugriff auf den Inhalt gegengezeichnet', refused: 'hat abgelehnt',
+    waiting: 'hat noch nicht geantwortet', silent: 'hat vor der Entscheidung nicht geantwortet',
   },
   notSaved: 'Die Änderung wurde nicht gespeichert. Ihre Eingaben sind noch vorhanden.',
   unknownOutcome: 'Es ist unklar, ob die Änderung gespeichert wurde. Senden Sie sie erneut. Sie wird nicht doppelt gespeichert.',

@@ -78,7 +78,7 @@ record ProgressApi(
     private static ObjectNode signers(Report report) {
         ObjectNode body = report.body().retain("author", "final", "approvals", "refusals", "awaiting");
         for (String responses : List.of("approvals", "refusals")) {
-            body.path(responses).forEach(response -> ((ObjectNode) response).retain("organization"));
+            body.path(responses).forEach(response -> ((ObjectNode) response).retain("organization", "basis"));
         }
         return body;
     }

@@ -197,6 +197,7 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
         }
 
         assertThat(dialog().locator(".right")).isVisible();
+        assertThat(dialog()).containsText("Insurer countersigned without access to the content");
         assertThat(dialog().locator("[data-state=approved]").first()).containsText("countersigned");
     }
 
@@ -236,6 +237,7 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
 
         page.locator(".document-row > button").click();
 
+        assertThat(dialog().locator("h2")).hasText("Wrist X-ray");
         assertThat(dialog()).containsText(VERIFIED + "Hospital A, countersigned by");
         assertThat(dialog().locator("pre")).hasText("No fracture.");
         assertThat(dialog().locator("canvas").evaluate(HAS_INK)).isEqualTo(true);
