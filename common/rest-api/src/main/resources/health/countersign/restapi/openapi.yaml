@@ -1482,9 +1482,13 @@ paths:
                     type: array
                     items:
                       type: object
-                      required: [organization]
+                      required: [organization, basis]
                       properties:
                         organization: {$ref: "#/components/schemas/OrganizationId"}
+                        basis:
+                          description: Whether the organization checked the whole change, or only its metadata.
+                          type: string
+                          enum: [content, header]
                   refusals:
                     type: array
                     items:
