@@ -11,7 +11,7 @@ const DIRECTIVE_CATEGORIES = ['dnr', 'acd', 'polst', 'hcd'];
 
 /** The codes of a resuscitation status or order, by code system. */
 const RESUSCITATION_CODES = {
-  [SNOMED]: ['304251008', '304252001', '304253006'],
+  [SNOMED]: ['304251008', '304252001', '304253006', '450475007', '450476008'],
   [LOINC]: ['84095-9', '81351-9', '75320-2'],
   'http://hl7.org/fhir/sid/icd-10-cm': ['Z66'],
 };

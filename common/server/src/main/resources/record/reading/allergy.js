@@ -37,7 +37,7 @@ export function readAllergy(allergy, context) {
   const group = (isInactive(allergy) && 'past') || (isAbsence ? 'absent' : 'current');
   return {
     group,
-    severity: group === 'current' && allergy.criticality === 'high' ? 'critical' : undefined,
+    severity: group === 'current' && (allergy.criticality === 'high' || many(allergy.reaction).some((reaction) => reaction.severity === 'severe')) ? 'critical' : undefined,
     labels: [allergy.type === 'intolerance' && terms.intolerance],
     details: [
       hasNoExposureRisk(allergy) && terms.noExposureRisk,

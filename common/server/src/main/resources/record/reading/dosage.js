@@ -59,7 +59,7 @@ export function formatTiming(timing) {
   return join(' ', distinct([
     formatFrequency(repeat),
     timing?.code && formatTimingCode(timing),
-    days.length > 0 && terms.on(days.join(', ')),
+    days.length > 0 && (repeat.periodUnit === 'd' && days.length < 7 ? terms.onlyOn : terms.on)(days.join(', ')),
     formatWhen(repeat),
     times.length > 0 && terms.at(times.join(', ')),
     many(timing?.event).length > 0 && terms.on(many(timing.event).map(formatDateTime).join('; ')),

@@ -36,11 +36,18 @@ function isForOtherSex(range, patient) {
 }
 
 /**
- * Returns the reference ranges that can apply to the patient.
+ * C-CDA documents also list the ranges of abnormal values, with their interpretation as the type.
+ *
+ * @type {(range: Json) => boolean}
+ */
+const listsAbnormalValues = (range) => codesIn(range.type, ...SYSTEMS).some((code) => CRITICAL.includes(code) || ABNORMAL.includes(code));
+
+/**
+ * Returns the ranges of normal values that can apply to the patient.
  *
  * @type {(result: Json, patient: Json) => Json[]}
  */
-export const applicableRanges = (result, patient) => many(result.referenceRange).filter((range) => !isForOtherSex(range, patient));
+export const applicableRanges = (result, patient) => many(result.referenceRange).filter((range) => !isForOtherSex(range, patient) && !listsAbnormalValues(range));
 
 /**
  * Returns a limit of a reference range as a number, or NaN if it cannot be compared with the quantity.

@@ -4,7 +4,7 @@ import { formatConcepts, formatPeriod } from './datatypes.js';
 import { courseLength, formatDosages } from './dosage.js';
 import { many } from './json.js';
 import { isDeceased } from './patient.js';
-import { absenceStatement, isTentative, modifiers } from './status.js';
+import { absenceStatement, isReported, isTentative, modifiers } from './status.js';
 import { DAY_MILLIS, endOf, formatDate, hasEnded, startOf, startsLater } from './time.js';
 import { referenceTitle } from './title.js';
 import { terms } from './words.js';
@@ -44,12 +44,13 @@ function schedule(resource, now) {
 /** @type {(resource: Json, context: Context) => {group: Findings['group'], label?: string}} */
 function classify(resource, context) {
   if (ENDED_STATUSES.includes(resource.status)) return { group: 'past', label: resource.status === 'completed' ? terms.ended : undefined };
+  if (absenceStatement(resource.medicationCodeableConcept) && modifiers(resource).length === 0) return { group: 'absent' };
   if (isDeceased(context.patient)) return { group: 'past', label: terms.openAtDeath };
   const scheduled = schedule(resource, context.now);
   if (scheduled) return scheduled;
   if (resource.status !== 'active') return { group: 'uncertain', label: resource.status ? undefined : terms.statusUnknown };
   if (resource.doNotPerform === true || isTentative(resource) || modifiers(resource).length > 0) return { group: 'uncertain' };
-  return { group: absenceStatement(resource.medicationCodeableConcept) ? 'absent' : 'current' };
+  return { group: 'current' };
 }
 
 /** @type {(resource: Json, context: Context) => Findings} */
@@ -66,7 +67,7 @@ export function readMedication(resource, context) {
       reasons.length > 0 && terms.reason(reasons.join(', ')),
       formatConcepts(resource.statusReason),
       formatPeriod(resource.effectivePeriod) || formatDate(resource.effectiveDateTime),
-      authored && (isTentative(resource) || resource.doNotPerform === true ? terms.recordedOn : terms.prescribedOn)(authored),
+      authored && (isTentative(resource) || isReported(resource) || resource.doNotPerform === true ? terms.recordedOn : terms.prescribedOn)(authored),
       asserted && terms.recordedOn(asserted),
       referenceTitle(resource.requester, resource, context),
     ],

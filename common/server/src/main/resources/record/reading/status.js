@@ -1,7 +1,7 @@
 // Reads the elements that change the meaning of a resource: statuses, negations and modifier extensions.
 
 import { codesIn, formatCode, formatConcept, HL7, SNOMED } from './datatypes.js';
-import { distinct, lookup, many, textOf } from './json.js';
+import { distinct, extension, lookup, many, textOf } from './json.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -30,7 +30,17 @@ const SNOMED_ABSENCES = {
   1631000175102: 'no-allergy-info',
   160245001: 'no-known-problems',
   787481004: 'no-known-medications',
+  1234391000168107: 'no-known-medications',
 };
+
+const GERMAN_CERTAINTY = 'http://fhir.de/StructureDefinition/icd-10-gm-diagnosesicherheit';
+
+/**
+ * The verification statuses that correspond to the diagnostic certainties of ICD-10-GM.
+ *
+ * @type {Record<string, string>}
+ */
+const GERMAN_CERTAINTIES = { A: 'refuted', V: 'provisional' };
 
 /** Statuses that a reader assumes. Every other status is shown. */
 const EXPECTED_STATUSES = ['active', 'final', 'completed', 'finished', 'current', 'available', 'confirmed', 'booked', 'fulfilled'];
@@ -46,7 +56,12 @@ const standardCode = (concept, systems, snomed) => codesIn(concept, ...systems.m
 export const clinicalStatus = (resource) => standardCode(resource.clinicalStatus, ['condition-clinical', 'allergyintolerance-clinical'], SNOMED_CLINICAL_STATUSES);
 
 /** @type {(resource: Json) => string} */
-export const verificationStatus = (resource) => standardCode(resource.verificationStatus, ['condition-ver-status', 'allergyintolerance-verification'], SNOMED_VERIFICATION_STATUSES);
+const germanCertainty = (resource) => many(resource.code?.coding)
+  .map((coding) => lookup(GERMAN_CERTAINTIES, extension(coding, GERMAN_CERTAINTY)?.valueCoding?.code)).find(Boolean) ?? '';
+
+/** @type {(resource: Json) => string} */
+export const verificationStatus = (resource) => standardCode(resource.verificationStatus, ['condition-ver-status', 'allergyintolerance-verification'], SNOMED_VERIFICATION_STATUSES)
+  || germanCertainty(resource);
 
 /** @type {(resource: Json) => boolean} */
 export const isEnteredInError = (resource) => resource.status === 'entered-in-error' || resource.docStatus === 'entered-in-error'
@@ -59,8 +74,15 @@ export const isEnteredInError = (resource) => resource.status === 'entered-in-er
  */
 export const isInactive = (resource) => ['inactive', 'remission', 'resolved'].includes(clinicalStatus(resource)) || verificationStatus(resource) === 'refuted';
 
+/**
+ * US Core records a medication that the patient takes without a prescription as a reported plan.
+ *
+ * @type {(resource: Json) => boolean}
+ */
+export const isReported = (resource) => resource.intent === 'plan' && (resource.reportedBoolean === true || Boolean(resource.reportedReference));
+
 /** @type {(resource: Json) => boolean} */
-export const isTentative = (resource) => TENTATIVE_INTENTS.includes(resource.intent) && resource.resourceType !== 'CarePlan';
+export const isTentative = (resource) => TENTATIVE_INTENTS.includes(resource.intent) && resource.resourceType !== 'CarePlan' && !isReported(resource);
 
 /**
  * Returns the statement, such as "No known allergies", if a concept records that there is nothing to list.
@@ -99,6 +121,7 @@ export const qualifiers = (resource) => distinct([
   resource.doNotPerform === true && terms.doNotPerform,
   ...modifiers(resource).map(terms.modifier),
   isTentative(resource) && lookup(terms.intents, resource.intent),
+  isReported(resource) && terms.intents.reported,
   formatStatus(textOf(resource.status)),
   formatStatus(textOf(resource.docStatus)),
   formatStatus(verificationStatus(resource), resource.verificationStatus),

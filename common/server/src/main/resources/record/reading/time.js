@@ -25,7 +25,8 @@ const FORMATS = {
  */
 export function startOf(text) {
   const [match, year, month = '01', day = '01', hour] = FHIR_DATE.exec(textOf(text)) ?? [];
-  if (!match) return NaN;
+  // JavaScript would move February 30 into March.
+  if (!match || (day > '28' && new Date(`${year}-${month}-${day}`).getUTCDate() !== Number(day))) return NaN;
   // JavaScript does not parse leap seconds.
   return Date.parse(hour ? match.replace(/(T\d\d:\d\d):60/, '$1:59') : `${year}-${month}-${day}T00:00`);
 }

@@ -23,6 +23,7 @@ const en = {
   and: 'and',
   then: 'then',
   on: phrase('on '),
+  onlyOn: phrase('ONLY on '),
   at: phrase('at '),
   over: phrase('over '),
   during: phrase('for '),
@@ -59,7 +60,7 @@ const en = {
   modifier: phrase('meaning may be changed by “', '”'),
   statusUnknown: 'status unknown',
   subpotent: 'subpotent dose',
-  intents: /** @type {Table} */ ({ proposal: 'proposed, not ordered', plan: 'planned, not ordered', option: 'option, not ordered' }),
+  intents: /** @type {Table} */ ({ proposal: 'proposed, not ordered', plan: 'planned, not ordered', option: 'option, not ordered', reported: 'reported, not prescribed' }),
   absences: /** @type {Table} */ ({
     'no-known-allergies': 'No known allergies', 'no-known-medication-allergies': 'No known drug allergies', 'no-known-food-allergies': 'No known food allergies',
     'no-known-environmental-allergies': 'No known environmental allergies', 'no-known-latex-allergy': 'No known latex allergy', 'no-allergy-info': 'No information about allergies',
@@ -67,6 +68,7 @@ const en = {
     'no-known-medications': 'No known medications', 'no-medication-info': 'No information about medications',
   }),
 
+  unnamedMedication: 'Medication name not available',
   ended: 'ended',
   starts: phrase('starts '),
   courseEnded: 'course ended',
@@ -162,6 +164,7 @@ const de = {
   and: 'und',
   then: 'danach',
   on: phrase('am '),
+  onlyOn: phrase('NUR am '),
   at: phrase('um '),
   over: phrase('über '),
   during: phrase('für '),
@@ -197,7 +200,7 @@ const de = {
   modifier: phrase('Bedeutung möglicherweise verändert durch „', '“'),
   statusUnknown: 'Status unbekannt',
   subpotent: 'unzureichend wirksame Dosis',
-  intents: { proposal: 'vorgeschlagen, nicht verordnet', plan: 'geplant, nicht verordnet', option: 'Option, nicht verordnet' },
+  intents: { proposal: 'vorgeschlagen, nicht verordnet', plan: 'geplant, nicht verordnet', option: 'Option, nicht verordnet', reported: 'berichtet, nicht verordnet' },
   absences: {
     'no-known-allergies': 'Keine Allergien bekannt', 'no-known-medication-allergies': 'Keine Arzneimittelallergien bekannt', 'no-known-food-allergies': 'Keine Nahrungsmittelallergien bekannt',
     'no-known-environmental-allergies': 'Keine Umweltallergien bekannt', 'no-known-latex-allergy': 'Keine Latexallergie bekannt', 'no-allergy-info': 'Keine Angaben zu Allergien',
@@ -205,6 +208,7 @@ const de = {
     'no-known-medications': 'Keine Medikation bekannt', 'no-medication-info': 'Keine Angaben zur Medikation',
   },
 
+  unnamedMedication: 'Arzneimittelname nicht verfügbar',
   ended: 'beendet',
   starts: phrase('beginnt '),
   courseEnded: 'Therapiedauer abgelaufen',

@@ -57,6 +57,10 @@ enum Primitive {
         return BY_NAME.get(fhirName);
     }
 
+    String fhirName() {
+        return fhirName;
+    }
+
     /** Returns whether the value is valid for this type. Runs in time linear in the value's length. */
     boolean allows(JsonNode value) {
         return format.test(value);

@@ -20,7 +20,7 @@ public final class Alerts {
     /** The codes of a resuscitation status or order, by code system. */
     private static final Map<String, Set<String>> RESUSCITATION_CODES = Map.of(
             SNOMED,
-            Set.of("304251008", "304252001", "304253006"),
+            Set.of("304251008", "304252001", "304253006", "450475007", "450476008"),
             LOINC,
             Set.of("84095-9", "81351-9", "75320-2"),
             "http://hl7.org/fhir/sid/icd-10-cm",

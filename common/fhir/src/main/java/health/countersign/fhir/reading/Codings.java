@@ -3,8 +3,8 @@ package health.countersign.fhir.reading;
 import static health.countersign.fhir.reading.FhirJson.flatten;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;

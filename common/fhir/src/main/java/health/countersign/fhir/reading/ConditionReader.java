@@ -8,14 +8,14 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatQuantity;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
 import static health.countersign.fhir.reading.DataTypeFormatter.timeUnitOf;
 import static health.countersign.fhir.reading.FhirDate.formatDate;
-import static health.countersign.fhir.reading.FhirJson.firstOf;
 import static health.countersign.fhir.reading.FhirJson.flatten;
 import static health.countersign.fhir.reading.FhirJson.has;
-import static health.countersign.fhir.reading.FhirJson.join;
 import static health.countersign.fhir.reading.FhirJson.many;
-import static health.countersign.fhir.reading.FhirJson.prefixed;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.reading.FhirJson.Choice;

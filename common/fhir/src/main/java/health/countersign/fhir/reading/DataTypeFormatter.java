@@ -4,19 +4,19 @@ import static health.countersign.fhir.reading.Codings.HL7;
 import static health.countersign.fhir.reading.Codings.systemOf;
 import static health.countersign.fhir.reading.FhirDate.formatDate;
 import static health.countersign.fhir.reading.FhirJson.at;
-import static health.countersign.fhir.reading.FhirJson.distinct;
-import static health.countersign.fhir.reading.FhirJson.enclosed;
 import static health.countersign.fhir.reading.FhirJson.extension;
-import static health.countersign.fhir.reading.FhirJson.firstOf;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.isTrue;
-import static health.countersign.fhir.reading.FhirJson.join;
 import static health.countersign.fhir.reading.FhirJson.many;
-import static health.countersign.fhir.reading.FhirJson.prefixed;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.distinct;
+import static health.countersign.fhir.reading.Texts.enclosed;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.reading.FhirJson.Choice;
@@ -252,7 +252,8 @@ final class DataTypeFormatter {
                 : formatAbsentReason(Choice.of(holder, "_" + name).value());
     }
 
-    private static String formatValue(String type, JsonNode value, ReadingContext context) {
+    /** Returns an empty string for a type without a formatter. The name of the type starts with a capital letter. */
+    static String formatValue(String type, JsonNode value, ReadingContext context) {
         return switch (type) {
             case "Address" -> formatAddress(value);
             case "Age", "Duration" -> formatDuration(value);

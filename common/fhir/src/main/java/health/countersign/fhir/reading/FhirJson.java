@@ -4,14 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Tolerant access to FHIR JSON, and helpers that compose text from optional parts. Records from other systems may have
- * a single value where FHIR has a list. An empty string stands for text that is absent.
- */
-final class FhirJson {
+/** Tolerant access to FHIR JSON. Records from other systems may have a single value where FHIR has a list. */
+public final class FhirJson {
     /**
      * The value of a choice element, such as {@code value[x]}.
      *
@@ -57,7 +53,7 @@ final class FhirJson {
     }
 
     /** Returns a primitive value as a string, and an empty string for anything else. */
-    static String text(JsonNode node, String... path) {
+    public static String text(JsonNode node, String... path) {
         JsonNode found = at(node, path);
         if (found.isNumber() && Double.isFinite(found.doubleValue())) {
             return BigDecimal.valueOf(found.doubleValue()).stripTrailingZeros().toPlainString();
@@ -66,7 +62,7 @@ final class FhirJson {
     }
 
     /** Returns the items of a list, or a single value as a list. */
-    static List<JsonNode> many(JsonNode node, String... path) {
+    public static List<JsonNode> many(JsonNode node, String... path) {
         JsonNode found = at(node, path);
         return (found.isArray() ? found.valueStream() : Stream.of(found))
                 .filter(FhirJson::has)
@@ -94,50 +90,5 @@ final class FhirJson {
     static JsonNode extension(JsonNode holder, String url) {
         return first(many(holder, "extension").stream()
                 .filter(each -> text(each, "url").equals(url)));
-    }
-
-    /** Formats each item, and drops the empty results. */
-    static <T> List<String> texts(List<T> items, Function<T, String> format) {
-        return items.stream().map(format).filter(each -> !each.isEmpty()).toList();
-    }
-
-    static String join(String separator, String... parts) {
-        return join(separator, List.of(parts));
-    }
-
-    static String join(String separator, List<String> parts) {
-        return String.join(separator, texts(parts, Function.identity()));
-    }
-
-    static List<String> distinct(String... parts) {
-        return distinct(List.of(parts));
-    }
-
-    static List<String> distinct(List<String> parts) {
-        return parts.stream().filter(each -> !each.isEmpty()).distinct().toList();
-    }
-
-    static <T> List<T> concat(List<T> first, List<T> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
-    }
-
-    static String firstOf(String... alternatives) {
-        return firstOf(List.of(alternatives));
-    }
-
-    static String firstOf(List<String> alternatives) {
-        return alternatives.stream().filter(each -> !each.isEmpty()).findFirst().orElse("");
-    }
-
-    static String prefixed(String prefix, String text) {
-        return enclosed(prefix, text, "");
-    }
-
-    static String enclosed(String prefix, String text, String suffix) {
-        return text.isEmpty() ? "" : prefix + text + suffix;
-    }
-
-    static String when(boolean condition, String text) {
-        return condition ? text : "";
     }
 }

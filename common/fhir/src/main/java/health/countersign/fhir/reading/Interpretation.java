@@ -6,17 +6,17 @@ import static health.countersign.fhir.reading.Codings.codesIn;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatUnit;
 import static health.countersign.fhir.reading.DataTypeFormatter.haveSameUnit;
-import static health.countersign.fhir.reading.FhirJson.concat;
-import static health.countersign.fhir.reading.FhirJson.distinct;
-import static health.countersign.fhir.reading.FhirJson.enclosed;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.has;
-import static health.countersign.fhir.reading.FhirJson.join;
 import static health.countersign.fhir.reading.FhirJson.many;
-import static health.countersign.fhir.reading.FhirJson.prefixed;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.concat;
+import static health.countersign.fhir.reading.Texts.distinct;
+import static health.countersign.fhir.reading.Texts.enclosed;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
@@ -75,12 +75,20 @@ record Interpretation(String description, Severity severity) {
     private static String compareWithRanges(JsonNode result, String sex) {
         JsonNode value = firstPresent(result, "valueQuantity/value", "valueInteger");
         List<String> verdicts = many(result, "referenceRange").stream()
-                .filter(range ->
-                        value.isNumber() && (has(range, "low") || has(range, "high")) && !isForOtherSex(range, sex))
+                .filter(range -> value.isNumber()
+                        && (has(range, "low") || has(range, "high"))
+                        && !isForOtherSex(range, sex)
+                        && !listsAbnormalValues(range))
                 .map(range -> compare(value.doubleValue(), result.path("valueQuantity"), range))
                 .distinct()
                 .toList();
         return verdicts.size() == 1 ? verdicts.get(0) : "";
+    }
+
+    /** C-CDA documents also list the ranges of abnormal values, with their interpretation as the type. */
+    private static boolean listsAbnormalValues(JsonNode range) {
+        return codesIn(range.path("type"), SYSTEMS).stream()
+                .anyMatch(code -> CRITICAL.contains(code) || ABNORMAL.contains(code));
     }
 
     private static boolean isForOtherSex(JsonNode range, String sex) {

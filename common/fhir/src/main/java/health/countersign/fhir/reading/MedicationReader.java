@@ -4,15 +4,15 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
 import static health.countersign.fhir.reading.FhirDate.formatDate;
 import static health.countersign.fhir.reading.FhirJson.at;
-import static health.countersign.fhir.reading.FhirJson.firstOf;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.isTrue;
-import static health.countersign.fhir.reading.FhirJson.join;
 import static health.countersign.fhir.reading.FhirJson.many;
-import static health.countersign.fhir.reading.FhirJson.prefixed;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
@@ -35,7 +35,9 @@ final class MedicationReader {
 
     static Findings read(JsonNode resource, ReadingContext context) {
         Classification classification = classify(resource, context);
-        boolean isOrdered = !StatusReader.isTentative(resource) && !isTrue(resource, "doNotPerform");
+        boolean isOrdered = !StatusReader.isTentative(resource)
+                && !StatusReader.isReported(resource)
+                && !isTrue(resource, "doNotPerform");
         List<String> reasons =
                 texts(many(resource, "reasonReference"), each -> TitleReader.referenceTitle(each, resource, context));
         return Findings.of(
@@ -57,6 +59,11 @@ final class MedicationReader {
         if (ENDED_STATUSES.contains(status)) {
             return new Classification(Group.PAST, when(status.equals("completed"), "ended"));
         }
+        if (!StatusReader.absenceStatement(resource.path("medicationCodeableConcept"))
+                        .isEmpty()
+                && StatusReader.modifiers(resource).isEmpty()) {
+            return new Classification(Group.ABSENT, "");
+        }
         if (new PatientFacts(context.patient(), context).isDeceased()) {
             return new Classification(Group.PAST, "not ended before death");
         }
@@ -70,12 +77,7 @@ final class MedicationReader {
                 || !StatusReader.modifiers(resource).isEmpty()) {
             return new Classification(Group.UNCERTAIN, when(status.isEmpty(), "status unknown"));
         }
-        return new Classification(
-                StatusReader.absenceStatement(resource.path("medicationCodeableConcept"))
-                                .isEmpty()
-                        ? Group.CURRENT
-                        : Group.ABSENT,
-                "");
+        return new Classification(Group.CURRENT, "");
     }
 
     /** Returns a classification if the dates or the duration of a medication say that it is not taken today. */

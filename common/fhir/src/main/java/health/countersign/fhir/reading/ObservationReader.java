@@ -12,17 +12,17 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatQuantity;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatReference;
 import static health.countersign.fhir.reading.DataTypeFormatter.haveSameUnit;
-import static health.countersign.fhir.reading.FhirJson.distinct;
-import static health.countersign.fhir.reading.FhirJson.enclosed;
 import static health.countersign.fhir.reading.FhirJson.first;
-import static health.countersign.fhir.reading.FhirJson.firstOf;
 import static health.countersign.fhir.reading.FhirJson.has;
-import static health.countersign.fhir.reading.FhirJson.join;
 import static health.countersign.fhir.reading.FhirJson.many;
-import static health.countersign.fhir.reading.FhirJson.prefixed;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.distinct;
+import static health.countersign.fhir.reading.Texts.enclosed;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -55,7 +55,7 @@ final class ObservationReader {
                         formatResult(observation, context),
                         interpretation.description(),
                         formatTime(observation, context),
-                        prefixed("reference range ", formatReferenceRanges(observation))));
+                        formatReferenceRanges(observation)));
     }
 
     private static Group categoryOf(JsonNode observation) {
@@ -116,16 +116,19 @@ final class ObservationReader {
                 : context.formatDateTime(ClinicalTime.dateOf(observation));
     }
 
-    private static String formatReferenceRanges(JsonNode observation) {
-        return join(
-                "; ",
-                formatOwnRanges(observation),
+    static String formatReferenceRanges(JsonNode observation) {
+        return prefixed(
+                "reference range ",
                 join(
                         "; ",
-                        texts(
-                                many(observation, "component"),
-                                each -> prefixed(
-                                        enclosed("", formatConcept(each.path("code")), ": "), formatOwnRanges(each)))));
+                        formatOwnRanges(observation),
+                        join(
+                                "; ",
+                                texts(
+                                        many(observation, "component"),
+                                        each -> prefixed(
+                                                enclosed("", formatConcept(each.path("code")), ": "),
+                                                formatOwnRanges(each))))));
     }
 
     private static String formatOwnRanges(JsonNode result) {

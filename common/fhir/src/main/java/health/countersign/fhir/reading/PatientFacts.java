@@ -5,16 +5,16 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatContactPoint;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatName;
 import static health.countersign.fhir.reading.FhirDate.formatDate;
-import static health.countersign.fhir.reading.FhirJson.concat;
-import static health.countersign.fhir.reading.FhirJson.enclosed;
-import static health.countersign.fhir.reading.FhirJson.firstOf;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.isTrue;
-import static health.countersign.fhir.reading.FhirJson.join;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.concat;
+import static health.countersign.fhir.reading.Texts.enclosed;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.value.FhirReference;
@@ -36,7 +36,8 @@ public record PatientFacts(JsonNode patient, ReadingContext context) {
         return nameOf(patient);
     }
 
-    static String nameOf(JsonNode patient) {
+    /** Returns the {@link #name} of a Patient, which does not depend on a context. */
+    public static String nameOf(JsonNode patient) {
         List<JsonNode> names = many(patient, "name");
         List<JsonNode> current = names.stream()
                 .filter(name -> !FORMER_USES.contains(text(name, "use")) && !has(name, "period", "end"))
@@ -58,11 +59,16 @@ public record PatientFacts(JsonNode patient, ReadingContext context) {
 
     /** Returns a statement such as "Deceased Dec 26, 2020 (79 years)", or an empty string for a living patient. */
     public String death() {
+        return when(isDeceased(), join(" ", "Deceased", dateOfDeath()));
+    }
+
+    /** Returns the date of death with the age at death, such as "Dec 26, 2020 (79 years)". */
+    public String dateOfDeath() {
         String date = text(patient, "deceasedDateTime");
         String age = FhirDate.parse(FhirDate.dayOf(date))
                 .map(day -> ageOn(day.recorded().toLocalDate()))
                 .orElse("");
-        return when(isDeceased(), join(" ", "Deceased", formatDate(date), enclosed("(", age, ")")));
+        return join(" ", formatDate(date), enclosed("(", age, ")"));
     }
 
     /**

@@ -1,8 +1,8 @@
 package health.countersign.fhir.reading;
 
-import static health.countersign.fhir.reading.FhirJson.concat;
-import static health.countersign.fhir.reading.FhirJson.distinct;
-import static health.countersign.fhir.reading.FhirJson.join;
+import static health.countersign.fhir.reading.Texts.concat;
+import static health.countersign.fhir.reading.Texts.distinct;
+import static health.countersign.fhir.reading.Texts.join;
 
 import java.util.List;
 

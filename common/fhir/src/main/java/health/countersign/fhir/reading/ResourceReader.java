@@ -6,14 +6,14 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatMoney;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
 import static health.countersign.fhir.reading.FhirDate.formatDate;
-import static health.countersign.fhir.reading.FhirJson.concat;
-import static health.countersign.fhir.reading.FhirJson.firstOf;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.concat;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -69,6 +69,11 @@ public final class ResourceReader {
     /** Formats an amount of the type Money, such as "$24,000.00". Returns an empty string if it has no value. */
     public static String formatAmount(JsonNode money) {
         return formatMoney(money);
+    }
+
+    /** Returns the detail in which the reading of an Observation states its reference ranges, or an empty string. */
+    public static String referenceRanges(JsonNode observation) {
+        return ObservationReader.formatReferenceRanges(observation);
     }
 
     private static Findings readPatient(PatientFacts facts) {

@@ -5,14 +5,16 @@ import static health.countersign.fhir.reading.Codings.SNOMED;
 import static health.countersign.fhir.reading.Codings.codesIn;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatCode;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
-import static health.countersign.fhir.reading.FhirJson.concat;
-import static health.countersign.fhir.reading.FhirJson.distinct;
-import static health.countersign.fhir.reading.FhirJson.firstOf;
+import static health.countersign.fhir.reading.FhirJson.extension;
+import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.isTrue;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.concat;
+import static health.countersign.fhir.reading.Texts.distinct;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
@@ -38,7 +40,12 @@ final class StatusReader {
             Map.entry("1003774007", "no-known-latex-allergy"),
             Map.entry("1631000175102", "no-allergy-info"),
             Map.entry("160245001", "no-known-problems"),
+            Map.entry("1234391000168107", "no-known-medications"),
             Map.entry("787481004", "no-known-medications"));
+
+    private static final String GERMAN_CERTAINTY = "http://fhir.de/StructureDefinition/icd-10-gm-diagnosesicherheit";
+    /** The verification statuses that correspond to the diagnostic certainties of ICD-10-GM. */
+    private static final Map<String, String> GERMAN_CERTAINTIES = Map.of("A", "refuted", "V", "provisional");
     /** Statuses that a reader assumes. Every other status is shown. */
     private static final Set<String> EXPECTED_STATUSES = Set.of(
             "active", "final", "completed", "finished", "current", "available", "confirmed", "booked", "fulfilled");
@@ -58,11 +65,17 @@ final class StatusReader {
     }
 
     static String verificationStatus(JsonNode resource) {
-        return standardCode(
+        String stated = standardCode(
                 resource.path("verificationStatus"),
                 SNOMED_VERIFICATION_STATUSES,
                 HL7 + "condition-ver-status",
                 HL7 + "allergyintolerance-verification");
+        return firstOf(
+                stated,
+                firstOf(texts(
+                        many(resource, "code", "coding"),
+                        coding -> GERMAN_CERTAINTIES.getOrDefault(
+                                text(extension(coding, GERMAN_CERTAINTY), "valueCoding", "code"), ""))));
     }
 
     private static String standardCode(JsonNode concept, Map<String, String> snomed, String... systems) {
@@ -81,7 +94,14 @@ final class StatusReader {
 
     static boolean isTentative(JsonNode resource) {
         return TENTATIVE_INTENTS.contains(text(resource, "intent"))
-                && !text(resource, "resourceType").equals("CarePlan");
+                && !text(resource, "resourceType").equals("CarePlan")
+                && !isReported(resource);
+    }
+
+    /** US Core records a medication that the patient takes without a prescription as a reported plan. */
+    static boolean isReported(JsonNode resource) {
+        return text(resource, "intent").equals("plan")
+                && (isTrue(resource, "reportedBoolean") || has(resource, "reportedReference"));
     }
 
     /** Returns the statement, such as "No known allergies", if a concept records that there is nothing to list. */
@@ -111,6 +131,7 @@ final class StatusReader {
         labels.add(when(isTrue(resource, "doNotPerform"), "DO NOT GIVE OR PERFORM"));
         modifiers(resource).forEach(name -> labels.add("meaning may be changed by “" + name + "”"));
         labels.add(when(isTentative(resource), Terms.INTENTS.find(text(resource, "intent"))));
+        labels.add(when(isReported(resource), Terms.INTENTS.find("reported")));
         labels.add(formatStatus(text(resource, "status"), ""));
         labels.add(formatStatus(text(resource, "docStatus"), ""));
         labels.add(formatStatus(verificationStatus(resource), formatConcept(resource.path("verificationStatus"))));

@@ -1,7 +1,7 @@
 package health.countersign.fhir.reading;
 
-import static health.countersign.fhir.reading.FhirJson.enclosed;
-import static health.countersign.fhir.reading.FhirJson.firstOf;
+import static health.countersign.fhir.reading.Texts.enclosed;
+import static health.countersign.fhir.reading.Texts.firstOf;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,19 +7,20 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatDuration;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatNumber;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
-import static health.countersign.fhir.reading.FhirJson.distinct;
-import static health.countersign.fhir.reading.FhirJson.enclosed;
-import static health.countersign.fhir.reading.FhirJson.firstOf;
 import static health.countersign.fhir.reading.FhirJson.has;
-import static health.countersign.fhir.reading.FhirJson.join;
 import static health.countersign.fhir.reading.FhirJson.many;
-import static health.countersign.fhir.reading.FhirJson.prefixed;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.distinct;
+import static health.countersign.fhir.reading.Texts.enclosed;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -37,11 +38,7 @@ final class TimingFormatter {
                 distinct(
                         formatFrequency(repeat),
                         formatAbbreviation(timing.path("code")),
-                        prefixed(
-                                "on ",
-                                join(
-                                        ", ",
-                                        texts(many(repeat, "dayOfWeek"), day -> Terms.WEEKDAYS.termOrCode(text(day))))),
+                        formatWeekdays(repeat),
                         formatEvents(repeat),
                         prefixed(
                                 "at ",
@@ -99,6 +96,13 @@ final class TimingFormatter {
             case "2" -> "twice";
             default -> enclosed("", count, " times");
         };
+    }
+
+    /** "Once daily on Monday" could be misread as a daily dose. */
+    private static String formatWeekdays(JsonNode repeat) {
+        List<String> days = texts(many(repeat, "dayOfWeek"), day -> Terms.WEEKDAYS.termOrCode(text(day)));
+        boolean skipsDays = text(repeat, "periodUnit").equals("d") && days.size() < 7;
+        return prefixed(skipsDays ? "ONLY on " : "on ", join(", ", days));
     }
 
     private static String formatEvents(JsonNode repeat) {

@@ -7,18 +7,18 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatName;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRatio;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatReference;
-import static health.countersign.fhir.reading.FhirJson.distinct;
-import static health.countersign.fhir.reading.FhirJson.enclosed;
 import static health.countersign.fhir.reading.FhirJson.first;
-import static health.countersign.fhir.reading.FhirJson.firstOf;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.flatten;
 import static health.countersign.fhir.reading.FhirJson.has;
-import static health.countersign.fhir.reading.FhirJson.join;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.distinct;
+import static health.countersign.fhir.reading.Texts.enclosed;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -140,6 +140,8 @@ final class TitleReader {
                         formatConcept(resource.path("relationship")),
                         formatConcepts(flatten(many(resource, "condition"), "code")));
             case "Goal" -> formatConcept(resource.path("description"));
+            case "MedicationAdministration", "MedicationDispense", "MedicationRequest", "MedicationStatement" ->
+                "Medication name not available";
             case "Patient" -> PatientFacts.nameOf(resource);
             case "Practitioner", "RelatedPerson" -> formatName(first(many(resource, "name").stream()));
             default -> "";

@@ -3,17 +3,17 @@ package health.countersign.fhir.reading;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
-import static health.countersign.fhir.reading.FhirJson.concat;
-import static health.countersign.fhir.reading.FhirJson.distinct;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.flatten;
 import static health.countersign.fhir.reading.FhirJson.has;
-import static health.countersign.fhir.reading.FhirJson.join;
 import static health.countersign.fhir.reading.FhirJson.many;
-import static health.countersign.fhir.reading.FhirJson.prefixed;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.FhirJson.texts;
-import static health.countersign.fhir.reading.FhirJson.when;
+import static health.countersign.fhir.reading.Texts.concat;
+import static health.countersign.fhir.reading.Texts.distinct;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -50,7 +50,7 @@ final class VisitReader {
     }
 
     /** A visit that is still marked as planned after its date is uncertain. */
-    private static Group classify(JsonNode visit, ReadingContext context) {
+    static Group classify(JsonNode visit, ReadingContext context) {
         String status = text(visit, "status");
         String date = ClinicalTime.dateOf(visit);
         if (CANCELED.contains(status)) {
