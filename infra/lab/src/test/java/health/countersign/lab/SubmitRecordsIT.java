@@ -200,7 +200,9 @@ class SubmitRecordsIT {
 
         assertThat(result.exit()).as(result.text()).isEqualTo(ExitCode.OK);
         assertThat(result.text()).containsPattern("remark from .*: .*visit.*\\(.*-visit at /entries/0");
-        assertThat(output("card", card)).contains("histology Mar 12, 2026").containsPattern("Remark of .*: .* visit");
+        assertThat(output("card", card))
+                .contains("histology no value · Mar 12, 2026")
+                .containsPattern("Remark of .*: .* visit");
 
         Files.writeString(histology, Files.readString(histology).replace("03-12", "03-01"));
         cli.run("submit", "--card", card, histology.toString());

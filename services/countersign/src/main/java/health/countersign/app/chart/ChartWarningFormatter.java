@@ -1,6 +1,6 @@
 package health.countersign.app.chart;
 
-import static health.countersign.app.chart.FhirValueFormatter.text;
+import static health.countersign.fhir.reading.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -22,6 +22,18 @@ record ChartWarningFormatter(PatientChart chart) {
      * printed if no specific text is defined for the problem.
      */
     private static final String DEFAULT_TEXT = "some data is missing here or failed verification";
+
+    private static final Map<String, String> TEXTS = Map.of(
+            "content-unavailable", "contents of changes are missing here",
+            "content-waiting", "changes cannot be read yet, because a key has not arrived",
+            "content-damaged", "contents of changes are damaged here",
+            "history-not-shared", "the record was handed to this organization without its earlier entries",
+            "no-longer-party",
+                    "newer entries are not here, because this organization no longer takes part in the record",
+            "no-longer-reader", "newer entries are not here, because the patient's consent has ended",
+            "erased", "entries of this record were erased",
+            "view-behind", "the newest entries may be missing, because this service is cut off from the others",
+            "card-unread", "another card of this person could not be read");
 
     boolean isEmpty() {
         return flags().isEmpty();
@@ -48,6 +60,6 @@ record ChartWarningFormatter(PatientChart chart) {
     private static Map.Entry<String, String> row(JsonNode flag) {
         return flag.has("message")
                 ? Map.entry("WARNING", text(flag, "message"))
-                : Map.entry("THIS IS NOT COMPLETE", FhirValueFormatter.label("why.", text(flag, "code"), DEFAULT_TEXT));
+                : Map.entry("THIS IS NOT COMPLETE", TEXTS.getOrDefault(text(flag, "code"), DEFAULT_TEXT));
     }
 }

@@ -1,16 +1,16 @@
 package health.countersign.app.chart;
 
-import static health.countersign.app.chart.FhirValueFormatter.first;
-import static health.countersign.app.chart.FhirValueFormatter.format;
-import static health.countersign.app.chart.FhirValueFormatter.join;
-import static health.countersign.app.chart.FhirValueFormatter.text;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.Texts.enclosed;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.reading.ElementFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,6 +22,15 @@ public final class HistoryFormatter {
     /** Fields that are omitted from comparisons, because they carry no information about the patient. */
     private static final Set<String> IGNORED_FIELDS =
             Set.of("resourceType", "id", "meta", "text", "extension", "implicitRules", "language");
+
+    private static final Map<String, String> OUTCOMES = Map.of(
+            "refused", "refused",
+            "stale", "another change modified the entry first",
+            "expired", "not enough organizations responded in time",
+            "consortium-changed", "the consortium was amended in the meantime",
+            "requirement-rejected", "a change that it depends on was not accepted",
+            "unsealable", "it breaks a rule of the ledger",
+            "withdrawn", "withdrawn by its author");
 
     private final PatientChart chart;
     private final TwoColumnLayout layout;
@@ -67,14 +76,14 @@ public final class HistoryFormatter {
      */
     private void writeUncommitted(JsonNode report) {
         JsonNode outcome = report.path("outcome");
-        String why = FhirValueFormatter.label("why.", text(outcome, "code"), text(outcome, "sentence"));
+        String why = OUTCOMES.getOrDefault(text(outcome, "code"), text(outcome, "sentence"));
         String state = isUnaccepted(report)
                 ? "NOT ACCEPTED: " + join(", ", why, text(outcome, "why"))
-                : "NOT CONFIRMED: " + chart.pendingStatus(report);
+                : "PENDING: " + chart.pendingStatus(report);
         layout.heading("%s (%s)".formatted(state, chart.authorAndTime(report)));
         for (JsonNode node : report.path("entries")) {
-            ChartEntry entry = new ChartEntry(text(report, "card"), node);
-            layout.row(chart.title(entry), entry.detail());
+            ChartEntry entry = chart.read(text(report, "card"), node);
+            layout.row(entry.title(), entry.summary());
         }
         noteIfHidden(report);
         chart.findings(report.path("refusals")).forEach(layout::remark);
@@ -90,14 +99,15 @@ public final class HistoryFormatter {
         layout.heading("%s (%s)".formatted(chart.authorAndTime(change), text(change, "section")));
         Map<String, List<String>> added = new TreeMap<>();
         for (JsonNode node : change.path("entries")) {
-            ChartEntry entry = new ChartEntry(text(change, "card"), node);
+            ChartEntry entry = chart.read(text(change, "card"), node);
             JsonNode before = latest.put(entry.key(), entry.resource());
             if (before == null) {
-                added.computeIfAbsent(entry.kind(), kind -> new ArrayList<>()).add(chart.title(entry));
+                added.computeIfAbsent(entry.typeName(), kind -> new ArrayList<>())
+                        .add(join(" ", entry.title(), enclosed("(", entry.qualifiers(), ")")));
             } else {
                 layout.row(
-                        chart.title(entry),
-                        first(
+                        entry.title(),
+                        firstOf(
                                 differences(before, entry.resource()),
                                 "modified, but only in fields that this view does not show"));
             }
@@ -122,20 +132,20 @@ public final class HistoryFormatter {
         return join("; ", texts);
     }
 
-    /** Describes the fields that differ between two versions of a resource, such as "dose: 5 mg → 10 mg". */
-    static String differences(JsonNode before, JsonNode after) {
+    /** Describes the fields that differ between two versions of a resource, such as "dosage: 5 mg → 10 mg". */
+    private String differences(JsonNode before, JsonNode after) {
+        ElementFormatter elements = new ElementFormatter(chart.context());
         Set<String> fields = new TreeSet<>();
         before.fieldNames().forEachRemaining(fields::add);
         after.fieldNames().forEachRemaining(fields::add);
         fields.removeAll(IGNORED_FIELDS);
         List<String> differences = new ArrayList<>();
         for (String field : fields) {
-            String oldValue = first(format(before.path(field)), "nothing");
-            String newValue = first(format(after.path(field)), "nothing");
+            String oldValue = firstOf(elements.format(before, field), "nothing");
+            String newValue = firstOf(elements.format(after, field), "nothing");
             if (!field.startsWith("_") && !oldValue.equals(newValue)) {
-                String fieldWords = field.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);
-                differences.add("%s: %s → %s"
-                        .formatted(FhirValueFormatter.label("field.", field, fieldWords), oldValue, newValue));
+
+                differences.add("%s: %s → %s".formatted(ElementFormatter.nameOf(field), oldValue, newValue));
             }
         }
         return join("; ", differences);

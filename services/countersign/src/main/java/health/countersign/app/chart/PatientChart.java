@@ -1,8 +1,10 @@
 package health.countersign.app.chart;
 
-import static health.countersign.app.chart.FhirValueFormatter.each;
-import static health.countersign.app.chart.FhirValueFormatter.first;
-import static health.countersign.app.chart.FhirValueFormatter.text;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,12 +13,21 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.app.console.CommandFailure;
+import health.countersign.fhir.reading.Alerts;
+import health.countersign.fhir.reading.ClinicalTime;
+import health.countersign.fhir.reading.Group;
+import health.countersign.fhir.reading.ReadingContext;
+import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.value.OriginalLinks;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -34,29 +45,47 @@ public final class PatientChart {
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMM d, uuuu", Locale.US);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("MMM d, uuuu, HH:mm", Locale.US);
+
     private final Function<String, JsonNode> service;
     private final JsonNode consortium;
     private final List<JsonNode> cards = new ArrayList<>();
+    private final ReferenceResolver references = new ReferenceResolver();
+    private final ReadingContext context;
     private final List<ChartEntry> entries;
+    private final List<ChartEntry> enteredInError;
+    private final List<ChartEntry> unconfirmed;
 
     /**
      * Loads the given card and all linked cards of the same patient.
      *
      * @param service takes a request path and returns the server's JSON response; it throws if the server rejects the
      *     request
+     * @param clock supplies the instant for which the entries are read, and the reader's time zone
      */
-    public PatientChart(Function<String, JsonNode> service, String card) {
+    public PatientChart(Function<String, JsonNode> service, String card, Clock clock) {
         this.service = service;
         this.consortium = service.apply("/v1/consortium").path("document");
         JsonNode wanted = service.apply("/v1/cards/" + card);
         cards.add(wanted);
-        each(wanted.path("joined"), JsonNode::asText).stream()
+        wanted.path("joined")
+                .valueStream()
+                .map(JsonNode::asText)
                 .filter(other -> !other.equals(card))
                 .forEach(this::add);
-        this.entries = entries("entries")
-                .filter(entry -> !entry.isEnteredInError())
-                .sorted(Comparator.comparing(ChartEntry::date).reversed())
-                .toList();
+        for (JsonNode each : cards) {
+            references.addDirectory(each);
+            Stream.concat(nodes(each, "unconfirmed"), nodes(each, "entries"))
+                    .forEach(node -> references.add(text(each, "card"), node));
+        }
+        this.context = ReadingContext.of(clock).withPatient(subject());
+        Map<Boolean, List<ChartEntry>> committed =
+                ClinicalTime.newestFirst(read("entries"), ChartEntry::resource, clock.getZone()).stream()
+                        .collect(Collectors.partitioningBy(entry -> ResourceReader.isEnteredInError(entry.resource())));
+        this.entries = committed.get(false);
+        this.enteredInError = committed.get(true);
+        this.unconfirmed = read("unconfirmed");
     }
 
     /** Parses a response and preserves the precision of decimals. In FHIR, 128.50 is more precise than 128.5. */
@@ -72,13 +101,69 @@ public final class PatientChart {
         }
     }
 
-    private Stream<ChartEntry> entries(String list) {
+    private static Stream<JsonNode> nodes(JsonNode card, String list) {
+        return card.path("sections")
+                .valueStream()
+                .flatMap(section -> section.path(list).valueStream())
+                .filter(node -> !OriginalLinks.isMessage(node.path("resource")));
+    }
+
+    private List<ChartEntry> read(String list) {
         return cards.stream()
-                .flatMap(card -> card.path("sections")
-                        .valueStream()
-                        .flatMap(section -> section.path(list).valueStream())
-                        .map(node -> new ChartEntry(text(card, "card"), node)))
-                .filter(entry -> !OriginalLinks.isMessage(entry.resource()));
+                .flatMap(card -> nodes(card, list).map(node -> read(text(card, "card"), node)))
+                .toList();
+    }
+
+    /** Reads an entry of a card, or an earlier or a proposed version of one. */
+    ChartEntry read(String card, JsonNode node) {
+        ReadingContext onCard = context.withResolver(reference -> references.resolve(card, reference));
+        return new ChartEntry(card, node, ResourceReader.read(node.path("resource"), onCard));
+    }
+
+    /**
+     * Returns the Patient resources, with the most complete one first. If the linked cards contradict each other, they
+     * may belong to different people, and only the requested card counts.
+     */
+    List<JsonNode> patients() {
+        boolean isOnePerson =
+                all("flags").stream().noneMatch(flag -> text(flag, "code").equals("link-contradictory"));
+        return Stream.of("entries", "unconfirmed")
+                .flatMap(list ->
+                        cards.stream().limit(isOnePerson ? cards.size() : 1).flatMap(card -> nodes(card, list)))
+                .filter(node -> text(node, "type").equals("Patient"))
+                .map(node -> node.path("resource"))
+                .sorted(Comparator.comparing(
+                        patient -> Stream.of("name", "birthDate", "gender")
+                                .filter(patient::has)
+                                .count(),
+                        Comparator.reverseOrder()))
+                .toList();
+    }
+
+    /**
+     * A death that one organization recorded applies to the whole record. A death that is pending approval does not.
+     */
+    private JsonNode subject() {
+        ObjectNode subject = JSON.createObjectNode();
+        List<JsonNode> patients = patients();
+        patients.stream()
+                .limit(1)
+                .flatMap(JsonNode::propertyStream)
+                .forEach(field -> subject.set(field.getKey(), field.getValue()));
+        cards.stream()
+                .flatMap(card -> nodes(card, "entries"))
+                .map(node -> node.path("resource"))
+                .filter(resource -> text(resource, "resourceType").equals("Patient") && patients.contains(resource))
+                .flatMap(JsonNode::propertyStream)
+                .filter(field -> field.getKey().equals("deceasedDateTime")
+                        || (field.getKey().equals("deceasedBoolean")
+                                && field.getValue().booleanValue()))
+                .forEach(field -> subject.set(field.getKey(), field.getValue()));
+        return subject;
+    }
+
+    ReadingContext context() {
+        return context;
     }
 
     /** Fetches a subresource of each card, such as its {@code history}. */
@@ -100,36 +185,33 @@ public final class PatientChart {
         return cards.get(0).at("/sections/%s/readable".formatted(section)).asBoolean();
     }
 
-    /**
-     * Returns the entries of the given resource types, newest first. If no type is given, returns the entries of all
-     * types. Entries that are marked as entered in error are omitted.
-     */
+    /** Returns the committed entries, newest first, without those that were entered in error. */
+    List<ChartEntry> entries() {
+        return entries;
+    }
+
+    /** Returns the {@link #entries} of some resource types. */
     List<ChartEntry> of(String... types) {
         List<String> wanted = List.of(types);
-        return wanted.isEmpty()
-                ? entries
-                : entries.stream()
-                        .filter(entry -> wanted.contains(entry.type()))
-                        .toList();
+        return entries.stream().filter(entry -> wanted.contains(entry.type())).toList();
+    }
+
+    List<ChartEntry> enteredInError() {
+        return enteredInError;
     }
 
     /** Returns the entries that were submitted but that the other organizations have not yet approved. */
     List<ChartEntry> unconfirmed() {
-        return entries("unconfirmed").toList();
+        return unconfirmed;
     }
 
-    /**
-     * Returns the display title of an entry. If the entry references a Medication, returns the title of that
-     * Medication.
-     */
-    String title(ChartEntry entry) {
-        String medicine = entry.target("medicationReference", "Medication");
-        List<ChartEntry> medicines = entry.resource().has("medicationReference") ? of("Medication") : List.of();
-        return medicines.stream()
-                .filter(each -> each.key().equals(medicine))
-                .findFirst()
-                .orElse(entry)
-                .title();
+    boolean isAlert(ChartEntry entry) {
+        return Alerts.isAlert(entry.resource(), context);
+    }
+
+    /** Returns whether an entry is an alert, a critical result, or a current medication, allergy or problem. */
+    boolean mustBeShown(ChartEntry entry) {
+        return entry.isCritical() || entry.isIn(Group.CURRENT) || isAlert(entry);
     }
 
     /** Returns the display name of an organization. */
@@ -149,19 +231,28 @@ public final class PatientChart {
      */
     String names(Iterable<JsonNode> organizations) {
         List<String> names = new ArrayList<>();
-        organizations.forEach(each -> names.add(name(first(each.asText(""), text(each, "organization")))));
-        return FhirValueFormatter.join(", ", names);
+        organizations.forEach(each -> names.add(name(firstOf(each.asText(""), text(each, "organization")))));
+        return join(", ", names);
     }
 
-    /** Formats the author and time of a change or entry. */
-    String authorAndTime(JsonNode authored) {
-        return FhirValueFormatter.join(
-                ", ", name(text(authored, "author")), FhirValueFormatter.time(authored.path("at")));
+    /** Formats the author and time of a change. */
+    String authorAndTime(JsonNode change) {
+        return formatAuthor(change, TIME);
     }
 
     /** Formats the name of the organization that recorded an entry, and the date on which the entry was recorded. */
     String source(ChartEntry entry) {
-        return "by " + authorAndTime(entry.node()).replaceFirst(", \\d\\d:\\d\\d$", "");
+        return prefixed("by ", formatAuthor(entry.node(), DAY));
+    }
+
+    private String formatAuthor(JsonNode authored, DateTimeFormatter format) {
+        JsonNode at = authored.path("at");
+        return join(
+                ", ",
+                name(text(authored, "author")),
+                when(
+                        at.isNumber(),
+                        format.format(Instant.ofEpochMilli(at.asLong()).atZone(context.zone()))));
     }
 
     /**
@@ -173,7 +264,7 @@ public final class PatientChart {
         String state = List.of("expired", "rejected").contains(text(pending, "state"))
                 ? "the change was not approved in time and will be resubmitted"
                 : "approved; being written to the ledger";
-        return names.isEmpty() ? state : "waits for " + names;
+        return names.isEmpty() ? state : "pending approval by " + names;
     }
 
     /**
@@ -186,12 +277,12 @@ public final class PatientChart {
             for (JsonNode finding : response.has("reasons") ? response.path("reasons") : List.of(response)) {
                 reporters
                         .computeIfAbsent(
-                                first(text(finding, "sentence"), text(finding, "code")), key -> new LinkedHashSet<>())
+                                firstOf(text(finding, "sentence"), text(finding, "code")), key -> new LinkedHashSet<>())
                         .add(name(text(response, "organization")));
             }
         }
         List<String> findings = new ArrayList<>();
-        reporters.forEach((sentence, names) -> findings.add(FhirValueFormatter.join(", ", names) + ": " + sentence));
+        reporters.forEach((sentence, names) -> findings.add(String.join(", ", names) + ": " + sentence));
         return findings;
     }
 }

@@ -1,12 +1,15 @@
 package health.countersign.app.chart;
 
-import static health.countersign.app.chart.FhirValueFormatter.day;
-import static health.countersign.app.chart.FhirValueFormatter.join;
-import static health.countersign.app.chart.FhirValueFormatter.prefixed;
-import static health.countersign.app.chart.FhirValueFormatter.text;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.texts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.app.console.CommandFailure;
+import health.countersign.fhir.reading.ClinicalTime;
+import health.countersign.fhir.reading.PatientFacts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -41,7 +44,7 @@ public final class PatientLookup {
         }
         String first = found.keySet().iterator().next();
         if (found.size() > 1
-                && !FhirValueFormatter.each(service.apply("/v1/cards/" + first).path("joined"), JsonNode::asText)
+                && !texts(many(service.apply("/v1/cards/" + first), "joined"), JsonNode::asText)
                         .containsAll(found.keySet())) {
             StringBuilder people =
                     new StringBuilder("more than one patient matches the search; specify one of these card IDs");
@@ -50,9 +53,9 @@ public final class PatientLookup {
                             card,
                             join(
                                     ", ",
-                                    FhirValueFormatter.patientName(patient),
-                                    prefixed("born ", day(text(patient, "birthDate")))))));
-            throw CommandFailure.no(people.toString().replace('\u00a0', ' '));
+                                    PatientFacts.nameOf(patient),
+                                    prefixed("born ", ClinicalTime.formatDay(text(patient, "birthDate")))))));
+            throw CommandFailure.no(people.toString());
         }
         return first;
     }

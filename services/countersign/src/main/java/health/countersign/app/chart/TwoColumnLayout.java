@@ -8,6 +8,11 @@ import java.util.regex.Pattern;
 public final class TwoColumnLayout {
     private static final String INDENT = "  ";
 
+    private static final Pattern WHITESPACE = Pattern.compile("[\\s\\u0085\\u2028\\u2029]+");
+    /** The spaces at which a line must not break: before a unit, after a comparator, and inside a date. */
+    private static final Pattern NON_BREAKING =
+            Pattern.compile("(?<=\\d) (?=[\\p{L}%°])|(?<=[<>≤≥]|\\b[A-Z][a-z]{2}) (?=\\d)|(?<=\\d,) (?=\\d{4}\\b)");
+
     private final int width;
     private final int leftWidth;
     private final List<String> lines = new ArrayList<>();
@@ -47,14 +52,15 @@ public final class TwoColumnLayout {
         List<String> texts = wrap(value, width - leftWidth);
         for (int i = 0; i < Math.max(names.size(), texts.size()); i++) {
             String row = INDENT + (i < names.size() ? names.get(i) : "");
-            lines.add((row + " ".repeat(leftWidth - row.length()) + (i < texts.size() ? texts.get(i) : ""))
+            lines.add((row + " ".repeat(Math.max(1, leftWidth - row.length())) + (i < texts.size() ? texts.get(i) : ""))
                     .stripTrailing());
         }
     }
 
     private static List<String> wrap(String text, int width) {
+        String spaced = WHITESPACE.matcher(text).replaceAll(" ");
         return Pattern.compile("\\S.{0," + (width - 1) + "}(?= |$)|\\S{" + width + "}")
-                .matcher(text.strip().replaceAll("\\s+", " "))
+                .matcher(NON_BREAKING.matcher(spaced.strip()).replaceAll("\u00a0"))
                 .results()
                 .map(line -> line.group().replace('\u00a0', ' '))
                 .toList();

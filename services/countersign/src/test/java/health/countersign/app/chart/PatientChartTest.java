@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
-import java.time.ZoneId;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the terminal output that is rendered from a service's responses. */
 class PatientChartTest {
+    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-12-26T17:00:00Z"), ZoneOffset.UTC);
     private static final String PATIENT = """
         {"resourceType": "Patient", "name": [{"given": ["Anna"], "family": "Miller"}], "birthDate": "1980-02-03",
          "identifier": [{"value": "4711", "type": {"text": "MRN"}}]}\
@@ -42,7 +48,9 @@ class PatientChartTest {
         return PatientChart.parse(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String entry(String type, String id, String resource) {
+    private static String entry(String type, String id, String fields) {
+        String resource = "{\"resourceType\": \"%s\", \"id\": \"%s\", %s"
+                .formatted(type, id, fields.strip().substring(1));
         return """
             {"type": "%s", "id": "%s", "author": "clinic", "at": 1772352000000, "resource": %s}\
             """.formatted(type, id, resource);
@@ -58,23 +66,30 @@ class PatientChartTest {
             """.formatted(id, more, entry("Patient", "p", PATIENT), medical, billing));
     }
 
+    private void medical(List<String> entries) {
+        card("a", "", "\"entries\": [%s]".formatted(String.join(",", entries)), "");
+    }
+
     private String render(boolean showAll) {
         TwoColumnLayout layout = new TwoColumnLayout(100);
-        new CardFormatter(new PatientChart(this::respond, "a"), layout, showAll).write();
+        new CardFormatter(new PatientChart(this::respond, "a", CLOCK), layout, showAll).write();
         return String.join("\n", layout.lines()).replaceAll(" +", " ");
     }
 
     @Test
     void medicationIsCurrentOnItsLastDay() {
-        String today = LocalDate.now(ZoneId.systemDefault()).toString();
+        Map<String, Boolean> isCurrent = Map.of(
+                "2026-12-26", true, "2026-12-26T23:00:00Z", true, "2026-12", true, "2020-01-31", false, "2020", false);
 
-        assertThat(List.of(today, today + "T00:00:00Z", today.substring(0, 7), "2020-01-31", "2020"))
-                .map(end -> new ChartEntry(
-                        "a",
-                        new ObjectMapper()
-                                .valueToTree(Map.of("resource", Map.of("effectivePeriod", Map.of("end", end))))))
-                .map(ChartEntry::isCurrent)
-                .containsExactly(true, true, true, false, false);
+        isCurrent.forEach((end, expected) -> {
+            medical(List.of(entry(
+                    "MedicationStatement",
+                    "m",
+                    "{\"status\": \"active\", \"effectivePeriod\": {\"end\": \"%s\"}}".formatted(end))));
+            assertThat(render(false).contains("Current medications, by Clinic"))
+                    .as(end)
+                    .isEqualTo(expected);
+        });
     }
 
     @Test
@@ -113,10 +128,10 @@ class PatientChartTest {
         card("a", "", "\"entries\": [%s], \"unconfirmed\": []".formatted(medical), "");
 
         assertThat(render(false))
-                .contains("Latex ruled out", "Warfarin NOT TO BE GIVEN", "Earlier medicines: 1")
-                .contains("Ibuprofen 1–3 × a day, after meals, as needed: pain")
+                .contains("Latex ruled out", "Warfarin DO NOT GIVE OR PERFORM")
+                .contains("Ibuprofen status unknown · 1–3 times daily after meals, as needed for\n pain")
                 .contains("Titer 1:128", "Creatinine 1,10 mg/dl")
-                .doesNotContain("Amoxicillin");
+                .contains("Past medications, by Clinic, Mar 1, 2026\n Amoxicillin ended");
     }
 
     @Test
@@ -126,7 +141,8 @@ class PatientChartTest {
                     {"claim": {"reference": "Claim/2"}, "payment": {"amount": {"value": 80, "currency": "EUR"}}}"""));
         card("a", "", "\"entries\": [], \"unconfirmed\": []", billing);
 
-        assertThat(render(false)).contains("Claim cancelled", "Insurer's answer paid 80.00 EUR");
+        assertThat(render(false))
+                .contains("Claim canceled", "Explanation of benefit No matching claim · payment €80.00");
     }
 
     @Test
@@ -156,18 +172,19 @@ class PatientChartTest {
         assertThat(render(false).lines())
                 .contains(
                         "Anna Miller",
-                        " Born Feb 3, 1980",
-                        " Numbers MRN 4711",
+                        " Born Feb 3, 1980 (46 years)",
+                        " Identifiers MRN 4711",
                         " Shared by Clinic, Insurer",
-                        "Allergies, by Clinic, Mar 1, 2026",
-                        " Penicillin risk: high · waits for Insurer",
-                        " Digoxin 0.125 mg, 2 × a day",
-                        " Earlier medicines: 1 (--all)",
+                        "ALLERGIES, by Clinic, Mar 1, 2026",
+                        " Penicillin high risk · pending approval by Insurer",
+                        " Digoxin 0.125 mg twice daily",
+                        " Ramipril stopped · 5 mg twice daily",
                         " Asthma since May 2020",
-                        " Potassium TOO HIGH · 5.9 mmol/l · Mar 9, 2026 · usual ≤ 5",
+                        " Potassium ABNORMAL · 5.9 mmol/l · above range · Mar 9, 2026 ·",
+                        " reference range ≤ 5",
                         "Claims: none recorded",
-                        "Waits for others, by Clinic, Mar 1, 2026");
-        assertThat(render(true)).contains(" Ramipril stopped · 5 mg, 2 × a day");
+                        "Pending approval, by Clinic, Mar 1, 2026");
+        assertThat(render(true)).contains(" Ramipril stopped · 5 mg twice daily");
     }
 
     @Test
@@ -176,6 +193,7 @@ class PatientChartTest {
             {"created": "2026-03-09", "item": [{"productOrService": {"text": "Check-up"}}],
              "total": {"value": 1100, "currency": "EUR"}}\
             """;
+        String paid = "\"claimState\": \"paid-in-part\", \"claimPaid\": {\"value\": 70.5, \"currency\": \"EUR\"},";
         String response = """
             {"claim": {"reference": "urn:uuid:c"}, "outcome": "complete", "disposition": "Paid in part.",
              "payment": {"amount": {"value": 90.5, "currency": "EUR"}}}\
@@ -186,15 +204,18 @@ class PatientChartTest {
                 "\"readable\": false, \"entries\": [], \"unconfirmed\": []",
                 String.join(
                         ",",
-                        entry("Claim", "c", claim),
-                        entry("Claim", "d", claim),
+                        entry("Claim", "c", claim).replace("\"at\"", paid + "\"at\""),
+                        entry("Claim", "d", claim).replace("\"at\"", "\"claimState\": \"submitted\", \"at\""),
+                        entry("Claim", "hidden", claim),
                         entry("ExplanationOfBenefit", "e", response)));
 
         assertThat(render(false).replaceAll("\\s+", " "))
                 .contains(
                         "Medical entries are not shown to this organization.",
-                        "Check-up Mar 9, 2026 · billed 1,100.00 EUR · paid 90.50 EUR · answered · Paid in part.",
-                        "Check-up Mar 9, 2026 · billed 1,100.00 EUR · not answered yet");
+                        "Check-up Partially paid · paid €70.50 · billed €1,100.00 · Mar 9, 2026"
+                                + " Explanation of benefit: Paid in part. · payment €90.50",
+                        "Check-up Submitted · billed €1,100.00 · Mar 9, 2026",
+                        "Check-up Status not known here · billed €1,100.00");
     }
 
     @Test
@@ -227,15 +248,15 @@ class PatientChartTest {
                         entry("Claim", "c", "{\"total\": {\"value\": 7, \"currency\": \"EUR\"}}")));
         TwoColumnLayout layout = new TwoColumnLayout(80);
 
-        new HistoryFormatter(new PatientChart(this::respond, "a"), layout).write();
+        new HistoryFormatter(new PatientChart(this::respond, "a", CLOCK), layout).write();
 
         assertThat(String.join("\n", layout.lines()).replaceAll(" +", " ").lines())
                 .contains(
-                        " New: Medicine Ramipril",
-                        " Ramipril dose: 5 mg, 2 × a day → 10 mg, 2 × a day",
+                        " New: Medication Ramipril",
+                        " Ramipril dosage: 5 mg twice daily → 10 mg twice daily",
                         " Countersigned by Insurer",
                         "NOT ACCEPTED: refused (Clinic)",
-                        " Claim 7.00 EUR",
+                        " Claim billed €7.00",
                         " Insurer: The sum is wrong.");
     }
 
@@ -282,7 +303,7 @@ class PatientChartTest {
         String claim = entry("Claim", "c", "{\"total\": {\"value\": 1012.125, \"currency\": \"KWD\"}}");
         card("a", "", "\"entries\": [%s]".formatted(medical), claim);
 
-        assertThat(render(false)).contains("2.50 mg", "Trace 0.00000010", "Huge 1E+999999999", "billed 1,012.125 KWD");
+        assertThat(render(false)).contains("2.50 mg", "Trace 0.00000010", "Huge 1E+999999999", "billed KWD 1,012.125");
     }
 
     @ParameterizedTest
@@ -314,7 +335,7 @@ class PatientChartTest {
 
     private String history() {
         TwoColumnLayout layout = new TwoColumnLayout(80);
-        new HistoryFormatter(new PatientChart(this::respond, "a"), layout).write();
+        new HistoryFormatter(new PatientChart(this::respond, "a", CLOCK), layout).write();
         return String.join("\n", layout.lines()).replaceAll(" +", " ");
     }
 
@@ -339,6 +360,111 @@ class PatientChartTest {
                 .hasMessage("no patient matches the search: B");
         card("a", "\"joined\": [\"a\", \"b\"],", "\"entries\": []", "");
         assertThat(PatientLookup.findCard(this::respond, "A")).isEqualTo("a");
+    }
+
+    @Test
+    void longRecordCountsWhatItOmitsAndKeepsEverythingEssential() {
+        String result = """
+            {"code": {"text": "Test %d"}, "effectiveDateTime": "%d", "valueInteger": %d,
+             "interpretation": [{"coding": [{"code": "%s"}]}]}""";
+        List<String> entries = new ArrayList<>();
+        for (int i = 10; i < 40; i++) {
+            entries.add(entry("MedicationRequest", "m" + i, RAMIPRIL.formatted(i)));
+            entries.add(
+                    entry("MedicationRequest", "s" + i, RAMIPRIL.formatted(1).replace("active", "stopped")));
+            entries.add(entry("Flag", "f" + i, "{\"code\": {\"text\": \"Flag %d\"}}".formatted(i)));
+            entries.add(entry("AllergyIntolerance", "a" + i, "{\"code\": {\"text\": \"Allergen %d\"}}".formatted(i)));
+            entries.add(entry("Observation", "t" + i, result.formatted(i, 2026, 1, "N")));
+            entries.add(entry("Observation", "v" + i, result.formatted(99, 1980 + i, i, i == 10 ? "LL" : "N")));
+        }
+        entries.add(entry("Procedure", "wrong", "{\"status\": \"entered-in-error\"}"));
+        medical(entries);
+
+        String text = render(false);
+
+        for (int i = 10; i < 40; i++) {
+            assertThat(text).contains("Ramipril %d mg".formatted(i), "Flag " + i, "Allergen " + i);
+        }
+        assertThat(text)
+                .contains("twice daily\n … and 25 more (--all)", "… and 18 more (--all)", "Entered in error 1")
+                .contains("earlier: CRITICAL · 10 · critically low · 1990\n … and 24 more (--all)");
+        assertThat(render(true))
+                .doesNotContain("--all")
+                .contains("Test 39", "earlier: 11 ·", "Procedure entered in error");
+    }
+
+    @Test
+    void deathOnALinkedCardAppliesUnlessTheCardsContradictEachOther() {
+        card("b", "", "\"entries\": []", "");
+        responses.compute(
+                "/v1/cards/b",
+                (path, card) -> card.replace("\"birthDate\"", "\"deceasedDateTime\": \"2026-01-05\", \"birthDate\""));
+        responses.put("/v1/cards/b/proposals", "{}");
+        String medical = "\"entries\": [%s]".formatted(entry("MedicationRequest", "m", RAMIPRIL.formatted(5)));
+
+        card("a", "\"joined\": [\"b\"],", medical, "");
+        assertThat(render(false)).contains("DECEASED Jan 5, 2026 (45 years)", "Current medications: none recorded");
+
+        card("a", "\"joined\": [\"b\"], \"flags\": [{\"code\": \"link-contradictory\"}],", medical, "");
+        assertThat(render(false)).doesNotContain("DECEASED").contains("Current medications, by Clinic");
+    }
+
+    @Test
+    void pendingChangeDoesNotLiftAnAllergy() {
+        String refuted = "{\"code\": {\"text\": \"Latex\"}, \"verificationStatus\": \"refuted\"}";
+        card(
+                "a",
+                "",
+                "\"entries\": [%s], \"unconfirmed\": [%s]"
+                        .formatted(
+                                entry("AllergyIntolerance", "1", "{\"code\": {\"text\": \"Latex\"}}"),
+                                entry("AllergyIntolerance", "1", refuted)),
+                "");
+
+        assertThat(render(false))
+                .contains(
+                        "ALLERGIES, by Clinic, Mar 1, 2026\n Latex\n",
+                        "Pending approval, by Clinic, Mar 1, 2026\n Latex ruled out");
+    }
+
+    @Test
+    void resolvesMedicationInAProviderDirectory() {
+        String directory = """
+            "directory": [{"reference": "Medication/1", "resource": {"code": {"text": "Digoxin"}}}],""";
+        String order = "{\"status\": \"active\", \"medicationReference\": {\"reference\": \"Medication/%d\"}}";
+        card(
+                "a",
+                directory,
+                "\"entries\": [%s, %s]"
+                        .formatted(
+                                entry("MedicationRequest", "1", order.formatted(1)),
+                                entry("MedicationRequest", "2", order.formatted(2))),
+                "");
+
+        assertThat(render(false).lines()).contains(" Digoxin", " Medication name not available");
+    }
+
+    @Test
+    void documentTextIsDecodedCountedAndCannotControlTheTerminal() {
+        String content = "Größe\u001b[2J\u009b31m\rsecond\u0085line\n" + "word ".repeat(300) + "end";
+        String document = """
+            {"status": "current", "content": [
+             {"attachment": {"contentType": "text/plain; charset=ISO-8859-1", "data": "%s"}},
+             {"attachment": {"contentType": "text/plain", "title": "Broken", "data": "?"}}]}""";
+        medical(List.of(entry(
+                "DocumentReference",
+                "d",
+                document.formatted(
+                        Base64.getEncoder().encodeToString(content.getBytes(StandardCharsets.ISO_8859_1))))));
+        StringWriter terminal = new StringWriter();
+        Console console = new Console(new PrintWriter(terminal), new PrintWriter(terminal), true);
+
+        render(false).lines().forEach(console::line);
+
+        assertThat(terminal.toString())
+                .doesNotContain("\u001b", "\u009b", "word end")
+                .contains("| Größe", "| second line", "more characters (--all)", "Broken, text/plain: not shown here");
+        assertThat(render(true)).containsPattern("word\\s+end");
     }
 
     @Test

@@ -9,6 +9,9 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.PrettyJson;
+import health.countersign.platform.operations.WallClock;
+import java.time.Clock;
+import java.time.ZoneId;
 import java.util.function.BiConsumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,14 +54,15 @@ final class CardQueryOptions {
             return ExitCode.OK;
         }
         TwoColumnLayout layout = new TwoColumnLayout(spec.usageMessage().width());
-        formatter.accept(new PatientChart(this::fetchJson, id), layout);
+        Clock now = Clock.fixed(WallClock.system().instant(), ZoneId.systemDefault());
+        formatter.accept(new PatientChart(this::fetchJson, id, now), layout);
         layout.lines().forEach(console::line);
         return ExitCode.OK;
     }
 
     /**
-     * Fetches an API path and parses the response. When it requests a card, it asks the server to omit attachment data,
-     * which the text output does not show.
+     * Fetches an API path and parses the response. When it requests a card, it asks the server to omit the data of
+     * large attachments, which the text output does not show.
      */
     private JsonNode fetchJson(String path) {
         return PatientChart.parse(fetchBytes(path.startsWith("/v1/cards/") ? path + "?attachments=signed" : path));

@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
         name = "card",
         description = {
             "Shows the parts of a patient's record that the organization is allowed to read.",
-            "The output lists allergies, medicines, problems, results and claims, and who recorded them."
-                    + " It also lists changes that were refused or are waiting for other organizations."
+            "The output lists alerts, allergies, medications, problems, results, documents and claims."
+                    + " It also lists changes that were refused or are pending approval."
         },
         footer = {
             "  countersign card --patient 'Miller 1980-02-03' --as hospital-a",
@@ -29,7 +29,7 @@ public final class ShowCardCommand extends ConsoleCommand {
     @Mixin
     private CardQueryOptions record;
 
-    @Option(names = "--all", description = "List inactive and older entries instead of only counting them.")
+    @Option(names = "--all", description = "Print older entries and long texts instead of only counting them.")
     private boolean all;
 
     @Override

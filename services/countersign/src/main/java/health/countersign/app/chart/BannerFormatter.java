@@ -1,0 +1,109 @@
+package health.countersign.app.chart;
+
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.Texts.concat;
+import static health.countersign.fhir.reading.Texts.enclosed;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.when;
+
+import health.countersign.fhir.reading.Group;
+import health.countersign.fhir.reading.PatientFacts;
+import health.countersign.fhir.reading.ResourceReader;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Formats the top of a printed record: the patient, warnings, alerts and allergies. None of it is ever shortened. */
+record BannerFormatter(PatientChart chart, TwoColumnLayout layout, SectionWriter sections) {
+    void write() {
+        writeDemographics();
+        new ChartWarningFormatter(chart).writeTo(layout);
+        writeAlerts();
+        if (chart.canRead("medical")) {
+            writeAllergies();
+        }
+    }
+
+    private void writeDemographics() {
+        PatientFacts patient = new PatientFacts(chart.context().patient(), chart.context());
+        layout.heading(firstOf(patient.name(), "No name"));
+        row("DECEASED", when(patient.isDeceased(), firstOf(patient.dateOfDeath(), "date not recorded")));
+        row("Born", join(" ", patient.birthDate(), enclosed("(", patient.age(), ")")));
+        row("Sex", text(patient.patient(), "gender"));
+        row("Identifiers", ofAllCards(PatientFacts::identifiers));
+        row("Phone and email", ofAllCards(PatientFacts::telecom));
+        row("Address", ofAllCards(PatientFacts::addresses));
+        row("Contacts", ofAllCards(PatientFacts::contacts));
+        row("Shared by", chart.names(chart.all("parties")));
+    }
+
+    private String ofAllCards(Function<PatientFacts, List<String>> facts) {
+        return join(
+                "; ",
+                chart.patients().stream()
+                        .flatMap(each -> facts.apply(new PatientFacts(each, chart.context())).stream())
+                        .distinct()
+                        .toList());
+    }
+
+    private void row(String name, String value) {
+        if (!value.isEmpty()) {
+            layout.row(name, value);
+        }
+    }
+
+    /** A status that is observed repeatedly is shown once, with its newest value. */
+    private void writeAlerts() {
+        Set<String> observed = new HashSet<>();
+        List<ChartEntry> alerts = withPending(chart::isAlert).stream()
+                .filter(entry -> !entry.type().equals("Observation")
+                        || entry.node().has("awaiting")
+                        || observed.add(entry.title()))
+                .toList();
+        sections.writeIfAny("ALERTS", alerts, SectionWriter.NO_LIMIT);
+    }
+
+    /** If the record might be incomplete, a statement such as "No known allergies" gets a warning. */
+    private void writeAllergies() {
+        List<ChartEntry> recorded = chart.of("AllergyIntolerance");
+        List<ChartEntry> current =
+                withPending(entry -> entry.type().equals("AllergyIntolerance") && entry.isIn(Group.CURRENT)).stream()
+                        .sorted(Comparator.comparing(entry -> entry.reading().severity()))
+                        .toList();
+        List<ChartEntry> statements =
+                recorded.stream().filter(entry -> entry.isIn(Group.ABSENT)).toList();
+        if (current.isEmpty()) {
+            sections.write("Allergies", statements, SectionWriter.NO_LIMIT);
+        } else {
+            sections.write("ALLERGIES", current, SectionWriter.NO_LIMIT);
+            sections.writeIfAny("Other statements about allergies", statements, SectionWriter.NO_LIMIT);
+        }
+        if (current.size() + statements.size() > 0 && !new ChartWarningFormatter(chart).isEmpty()) {
+            layout.remark("The patient may have other allergies: see the warnings above.");
+        }
+        sections.writeIfAny(
+                "Resolved or ruled-out allergies",
+                recorded.stream().filter(entry -> entry.isIn(Group.PAST)).toList(),
+                SectionWriter.NO_LIMIT);
+    }
+
+    /**
+     * A warning that is pending approval already applies. A pending change that would lift one does not lift it yet.
+     */
+    private List<ChartEntry> withPending(Predicate<ChartEntry> applies) {
+        List<ChartEntry> pending = chart.unconfirmed().stream()
+                .filter(entry -> applies.test(entry) && !ResourceReader.isEnteredInError(entry.resource()))
+                .toList();
+        Set<String> replaced = pending.stream().map(ChartEntry::key).collect(Collectors.toSet());
+        return concat(
+                pending,
+                chart.entries().stream()
+                        .filter(entry -> applies.test(entry) && !replaced.contains(entry.key()))
+                        .toList());
+    }
+}

@@ -1,0 +1,106 @@
+package health.countersign.app.chart;
+
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.Texts.concat;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.claim.ClaimIndex;
+import health.countersign.fhir.reading.ResourceReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Formats each claim with its responses and payments. Its state and the amount paid come from the service. */
+record ClaimsFormatter(PatientChart chart, SectionWriter sections) {
+    private static final int MAX_CLAIMS = 12;
+    private static final Map<String, String> STATES = Map.of(
+            "submitted",
+            "Submitted",
+            "rejected",
+            "Rejected",
+            "answered",
+            "Response received",
+            "denied",
+            "Denied",
+            "paid-in-part",
+            "Partially paid",
+            "paid",
+            "Paid",
+            "reversed",
+            "Reversed",
+            "voided",
+            "Voided");
+
+    void write() {
+        Map<ChartEntry, List<String>> rows = new LinkedHashMap<>();
+        chart.of("Claim").forEach(claim -> rows.put(claim, new ArrayList<>(List.of(describe(claim)))));
+        chart.of("Claim", "ClaimResponse", "ExplanationOfBenefit", "PaymentNotice").stream()
+                .collect(Collectors.groupingBy(ChartEntry::card, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(entries -> addReplies(entries, rows));
+        Map<Boolean, List<ChartEntry>> bills =
+                rows.keySet().stream().collect(Collectors.partitioningBy(ClaimsFormatter::isBill));
+        write("Claims", bills.get(true), rows);
+        if (!bills.get(false).isEmpty()) {
+            write("Preauthorizations and estimates", bills.get(false), rows);
+        }
+    }
+
+    private void write(String title, List<ChartEntry> claims, Map<ChartEntry, List<String>> rows) {
+        List<ChartEntry> shown = sections.select(claims, MAX_CLAIMS, chart::mustBeShown);
+        sections.write(title, shown, rows::get);
+        sections.countOmitted(claims.size() - shown.size());
+    }
+
+    /** Adds the responses and payments of one card to their claims. Any other gets a row of its own. */
+    private void addReplies(List<ChartEntry> entries, Map<ChartEntry, List<String>> rows) {
+        Map<JsonNode, ChartEntry> byResource = new HashMap<>();
+        entries.forEach(entry -> byResource.put(entry.resource(), entry));
+        ClaimIndex index = new ClaimIndex(byResource.keySet(), Set.of());
+        for (ChartEntry reply :
+                entries.stream().filter(entry -> !entry.type().equals("Claim")).toList()) {
+            index.claimOf(reply.resource())
+                    .map(byResource::get)
+                    .ifPresentOrElse(
+                            claim -> rows.get(claim).addAll(describeReply(reply)),
+                            () -> rows.put(reply, List.of(join(" · ", "No matching claim", reply.summary()))));
+        }
+    }
+
+    private List<String> describeReply(ChartEntry reply) {
+        return concat(
+                List.of(join(": ", reply.typeName(), reply.summary())),
+                texts(chart.findings(reply.node().path("remarks")), remark -> "Remark of " + remark));
+    }
+
+    private static boolean isBill(ChartEntry entry) {
+        return entry.resource().path("use").asText("claim").equals("claim");
+    }
+
+    private static String describe(ChartEntry claim) {
+        JsonNode paid = claim.node().path("claimPaid");
+        return join(
+                " · ",
+                stateOf(claim),
+                when(paid.path("value").asDouble() != 0, "paid " + ResourceReader.formatAmount(paid)),
+                claim.summary());
+    }
+
+    /** The service omits the state if entries that could change it are hidden or were erased. */
+    private static String stateOf(ChartEntry claim) {
+        if (claim.node().has("replacedBy")) {
+            return "Replaced by a newer claim";
+        }
+        String state = text(claim.node(), "claimState");
+        boolean needsState = isBill(claim) && !List.of("draft", "cancelled").contains(text(claim.resource(), "status"));
+        return firstOf(STATES.getOrDefault(state, state), when(needsState, "Status not known here"));
+    }
+}
