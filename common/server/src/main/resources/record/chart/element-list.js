@@ -1,5 +1,6 @@
 // Lists every element of a resource, for the details of an entry.
 
+import { copyHtml, markupBox } from '../documents/markup.js';
 import { el } from '../element.js';
 import { button } from '../parts.js';
 import { describeElements, loadStructures } from '../reading/elements.js';
@@ -16,21 +17,6 @@ import { labels } from './words.js';
 /** Elements that programs need and people rarely do. They appear with the codes. */
 const TECHNICAL = ['resourceType', 'id', 'meta', 'url', 'system'];
 
-const BLOCK_ELEMENTS = 'p, div, br, tr, li, h1, h2, h3, h4, h5, h6, caption';
-
-/**
- * Returns the text of a narrative. The parsed document is inert, and only its text reaches the page.
- *
- * @type {(xhtml: string) => string}
- */
-function narrativeText(xhtml) {
-  const { body } = new DOMParser().parseFromString(xhtml.replace(/\s+/g, ' '), 'text/html');
-  body.querySelectorAll('script, style').forEach((each) => each.remove());
-  body.querySelectorAll(BLOCK_ELEMENTS).forEach((each) => each.after('\n'));
-  body.querySelectorAll('td + td, th + th, th + td').forEach((each) => each.before(' | '));
-  return (body.textContent ?? '').replace(/ *\n\s*/g, '\n').trim();
-}
-
 /** @type {(node: ElementNode) => boolean} */
 const hasExtensions = (node) => node.children.some((child) => child.type === 'Extension' || hasExtensions(child));
 
@@ -38,7 +24,7 @@ const hasExtensions = (node) => node.children.some((child) => child.type === 'Ex
 function valueOf(node, findTarget) {
   const target = node.type === 'Reference' ? findTarget(node.value) : undefined;
   if (target) return button(node.value.display ?? target.title, target.open, { class: 'name' });
-  return node.type === 'Xhtml' ? narrativeText(node.text) : node.text;
+  return node.type === 'Xhtml' ? markupBox(copyHtml(node.text)) : node.text;
 }
 
 /** @type {(nodes: ElementNode[], findTarget: FindTarget) => HTMLElement} */
@@ -46,7 +32,7 @@ const elementList = (nodes, findTarget) => el('dl', {}, nodes.map((node) => {
   const children = node.children.length > 0 && elementList(node.children, findTarget);
   // The formatted value already has the meaning of its parts, unless an extension adds to it.
   if (children && node.text && !hasExtensions(node)) children.classList.add('technical');
-  return el('div', { class: TECHNICAL.includes(node.key) ? 'technical' : '' }, el('dt', {}, node.label), el('dd', {}, el('span', {}, valueOf(node, findTarget)), children));
+  return el('div', { class: TECHNICAL.includes(node.key) ? 'technical' : '' }, el('dt', {}, node.label), el('dd', {}, el('div', { class: node.type === 'Xhtml' ? '' : 'element-value' }, valueOf(node, findTarget)), children));
 }));
 
 /** @type {(resource: import('../reading/json.js').Json, findTarget: FindTarget) => Promise<HTMLElement>} */

@@ -17,7 +17,8 @@ export const MEDICATION_TYPES = ['MedicationRequest', 'MedicationStatement'];
 /** The types that a tab lists. All others appear under "Other entries". */
 const LISTED_TYPES = new Set([
   'Patient', 'AllergyIntolerance', 'Condition', ...MEDICATION_TYPES, 'MedicationAdministration', 'MedicationDispense', 'Observation', 'DiagnosticReport', 'Immunization',
-  'Procedure', 'Encounter', 'Appointment', 'DocumentReference', 'Claim', 'ClaimResponse', 'ExplanationOfBenefit', 'PaymentNotice', 'Coverage', 'Consent',
+  'Procedure', 'Encounter', 'Appointment', 'DocumentReference', 'Media', 'Composition',
+  'Claim', 'ClaimResponse', 'ExplanationOfBenefit', 'PaymentNotice', 'Coverage', 'Consent',
 ]);
 
 /** Current entries are not paged below this number, so that none is overlooked. */
