@@ -70,7 +70,11 @@ export function formatTiming(timing) {
   ]));
 }
 
-/** @type {(quantity: Json) => string} */
+/**
+ * Some systems send 500 mg as a bare 500, so only a 1 is read as a count.
+ *
+ * @type {(quantity: Json) => string}
+ */
 function formatDose(quantity) {
   const text = formatQuantity(quantity);
   return text && text === formatNumber(quantity.value) ? terms.doses(text) : text;

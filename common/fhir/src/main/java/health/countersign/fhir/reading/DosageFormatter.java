@@ -94,10 +94,11 @@ final class DosageFormatter {
                 " ", join(" at ", dose, rate), when(showType, enclosed("(", formatConcept(amount.path("type")), ")")));
     }
 
+    /** Some systems send 500 mg as a bare 500, so only a 1 is read as a count. */
     private static String formatDose(JsonNode quantity) {
         String dose = formatQuantity(quantity);
         return dose.equals(formatNumber(quantity.path("value")))
-                ? enclosed("", dose, quantity.path("value").asDouble() == 1 ? " dose" : " doses")
+                ? enclosed("", dose, quantity.path("value").asDouble() == 1 ? " dose" : " (unit not stated)")
                 : dose;
     }
 
