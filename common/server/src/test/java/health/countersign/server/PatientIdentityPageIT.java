@@ -65,7 +65,7 @@ class PatientIdentityPageIT extends MemberApiTestBase {
         assertThat(own).containsText("may have a second record");
         assertThat(own).containsText("Please ask the staff");
         record.assertNowhere("Martha");
-        assertThat(page.getByText("Possible duplicates")).hasCount(0);
+        assertThat(page.locator("a[href*=duplicates], a[href*=worklists]")).hasCount(0);
 
         open(HOSPITAL_A, card).getByText("Compare the records").click();
         assertThat(page.locator(".pair")).containsText("Martha Kowalczyk");

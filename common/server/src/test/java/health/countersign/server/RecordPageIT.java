@@ -177,7 +177,7 @@ class RecordPageIT extends MemberApiTestBase {
         page.getByText("Resubmit").last().click();
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Your input has been kept.");
         page.getByLabel("name › family").fill(family);
-        page.getByLabel("birth date").fill("1980-02-03");
+        page.getByLabel("Date of birth").fill("1980-02-03");
         page.getByText("Resubmit").last().click();
 
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText(APPROVED);
@@ -239,6 +239,7 @@ class RecordPageIT extends MemberApiTestBase {
         try {
             write("hospital-a", card, allergy("latex", "Latex"));
             openPage("hospital-a", Chromium.WIDE);
+            page.route("**/changed?*", route -> {}); // A live update would remove the confirmation below.
             find(family);
 
             assertThat(page.locator(".allergies")).containsText("Latex: pending approval by Clinic, Hospital B");
@@ -288,7 +289,7 @@ class RecordPageIT extends MemberApiTestBase {
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText(APPROVED);
         page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Close"))
                 .click();
-        assertThat(record.banner().getByText("555-0199")).isVisible();
+        assertThat(record.banner().locator("details").getByText("555-0199")).isVisible();
     }
 
     @Test
