@@ -17,13 +17,6 @@ export function tabLink(text, tab) {
   return link(text, `?${query}`);
 }
 
-/** An element of a picture. */
-export function shape(kind, attributes) {
-  const element = document.createElementNS('http://www.w3.org/2000/svg', kind);
-  Object.entries(attributes).forEach(([key, text]) => element.setAttribute(key, text));
-  return element;
-}
-
 let parts = 0;
 
 /** A part of the page under its own heading. */

@@ -128,7 +128,7 @@ class PatientIdentityPageIT extends MemberApiTestBase {
         page.getByLabel("Reason for emergency access").fill("Collapsed in the waiting room");
         page.getByLabel("Family name").fill("Nobody");
         page.getByLabel("Given name").fill("Henrik");
-        page.getByLabel("Date of birth").fill("1949-10-05");
+        page.getByRole(AriaRole.DIALOG).getByLabel("Date of birth").fill("1949-10-05");
         click("Continue");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Continue with the records of this organization");
         assertThat(Chromium.a11yViolations(page)).isEmpty();
