@@ -159,7 +159,7 @@ class HelmChartRendererTest {
         List<KubernetesObject> objects = HelmChartRenderer.render(HelmChartRenderer.values("gateway"));
 
         assertThat(HelmChartRenderer.ofKind(objects, "ConfigMap"))
-                .filteredOn(settings -> settings.toString().contains("http://demo-hospital-a-gateway:8080"))
+                .filteredOn(settings -> settings.tree().toString().contains("http://demo-hospital-a-gateway:8080"))
                 .extracting(KubernetesObject::name)
                 .containsExactly("demo-hospital-a");
         assertThat(traffic(objects, "demo-hospital-a", "egress")).contains("gateway");
