@@ -160,7 +160,10 @@ export function confirmDiscard(message, { server }, refresh) {
     status.replaceChildren(el('p', { role: 'status' }, shared.wait));
     try {
       const response = await server.send(`${MESSAGES_PATH}/${message.id}`, { method: 'DELETE' });
-      status.replaceChildren(el('div', {}, el('p', { class: 'right', role: 'status' }, words.discarded), partlyApplied(response)));
+      // The gateway also erases a message that it has delivered since the list was read.
+      const erased = await server.ask(`${MESSAGES_PATH}/${message.id}`).catch(() => null);
+      const outcome = erased?.state === 'delivered' ? el('p', { class: 'notice', role: 'alert' }, words.discardedTooLate) : el('p', { class: 'right', role: 'status' }, words.discarded);
+      status.replaceChildren(el('div', {}, outcome, partlyApplied(response)));
     } catch (problem) {
       status.replaceChildren(problemNotice(problem));
       confirm.disabled = false;

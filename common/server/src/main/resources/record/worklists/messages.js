@@ -62,7 +62,7 @@ export const messagesList = (context) => filtered(words.messageFilters, (states)
   /** @type {PagedList<Message>} */
   const list = new PagedList({
     load: async (after) => {
-      const response = await context.server.send(withCursor(`${MESSAGES_PATH}?state=${states}`, after));
+      const response = await context.server.send(withCursor(`${MESSAGES_PATH}?erased=false&state=${states}`, after));
       const { messages, total } = await response.json();
       return { items: messages, total, next: linkCursor(response) };
     },

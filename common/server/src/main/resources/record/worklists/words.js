@@ -73,6 +73,7 @@ const en = {
   discardWarning: 'The message is erased and will not be delivered. This cannot be undone. Data that is already in the record remains there.',
   discardConfirm: 'Discard message',
   discarded: 'The message was discarded.',
+  discardedTooLate: 'The message was erased, but it had already been delivered. Its data remains in the record.',
 
   receivableFilters: { open: 'Open', unanswered: 'No response', denied: 'Denied', underpaid: 'Underpaid', overdue: 'Overdue (more than 30 days)', overpaid: 'Overpaid', all: 'All claims' },
   noReceivables: 'No claims in this list.',
@@ -171,6 +172,7 @@ const de = {
   discardWarning: 'Die Nachricht wird gelöscht und nicht zugestellt. Das lässt sich nicht rückgängig machen. Bereits übernommene Daten bleiben in der Akte.',
   discardConfirm: 'Nachricht verwerfen',
   discarded: 'Die Nachricht wurde verworfen.',
+  discardedTooLate: 'Die Nachricht wurde gelöscht, war aber bereits zugestellt. Ihre Daten bleiben in der Akte.',
 
   receivableFilters: { open: 'Offen', unanswered: 'Ohne Antwort', denied: 'Abgelehnt', underpaid: 'Unterzahlt', overdue: 'Überfällig (mehr als 30 Tage)', overpaid: 'Überzahlt', all: 'Alle Abrechnungen' },
   noReceivables: 'Keine Abrechnungen in dieser Liste.',

@@ -48,7 +48,9 @@ record GatewayMessagesApi(LocalMember self, GatewayClient gateway) {
                         context, "state", "a comma-separated list of message states", STATE + "(," + STATE + "){0,5}")
                 .map(list -> "&state=" + list)
                 .orElse("");
-        return forward(context, "?after=" + after + states)
+        String erased = RequestParameterParser.matching(context, "erased", "true or false", "true|false")
+                .orElse("true");
+        return forward(context, "?after=" + after + "&erased=" + erased + states)
                 .map(response -> Optional.ofNullable(response.headers().get("link"))
                         .map(link -> response.with("link", link.replace(GATEWAY_PATH, PATH)))
                         .orElse(response));

@@ -292,7 +292,7 @@ public final class DeliveryScheduler {
 
     private void runMaintenance() {
         journal.eraseOld().onFailure(this::logJournalFailure);
-        counts.forEach((state, count) -> journal.count(state).onSuccess(count::set));
+        counts.forEach((state, count) -> journal.count(Set.of(state), true).onSuccess(count::set));
     }
 
     private void logJournalFailure(Throwable failure) {

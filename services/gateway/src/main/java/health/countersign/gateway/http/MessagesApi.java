@@ -3,7 +3,6 @@ package health.countersign.gateway.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
@@ -93,31 +92,37 @@ public record MessagesApi(
             throw Problems.malformed("Filter messages by either the 'number' or the 'state' parameter, not both.");
         }
         Set<MessageState> listed = states.map(MessagesApi::states).orElse(NEED_ATTENTION);
+        boolean withErased = includesErased(context);
         Future<List<JournalEntry>> found = name.isPresent()
                 ? journal.findByName(name.get(), Long.parseLong(after), PAGE)
-                : journal.list(listed, Long.parseLong(after), PAGE);
+                : journal.list(listed, withErased, Long.parseLong(after), PAGE);
         String filterQuery = name.map(text -> "&number=" + URLEncoder.encode(text, UTF_8))
-                .or(() -> states.map(text -> "&state=" + text))
-                .orElse("");
+                        .or(() -> states.map(text -> "&state=" + text))
+                        .orElse("")
+                + (withErased ? "" : "&erased=false");
         return found.compose(messages -> auditedReports(context, messages)
                 .compose(reports -> reports.of(messages))
-                .compose(body -> name.isPresent() ? Future.succeededFuture(body) : withTotal(body, listed))
-                .map(body -> messages.size() < PAGE
-                        ? json(200, body)
-                        : json(200, body)
-                                .with(
-                                        "link",
-                                        "</v1/messages?after=%d%s>; rel=\"next\""
-                                                .formatted(
-                                                        messages.get(PAGE - 1).position(), filterQuery))));
+                .compose(body -> name.isPresent()
+                        ? Future.succeededFuture(body)
+                        : journal.count(listed, withErased).map(total -> body.put("total", total)))
+                .map(body -> withNextLink(json(200, body), messages, filterQuery)));
     }
 
-    /** Adds the number of messages on all pages of a list. */
-    private Future<ObjectNode> withTotal(ObjectNode body, Set<MessageState> states) {
-        List<Future<Long>> counts = states.stream().map(journal::count).toList();
-        return Future.all(counts)
-                .map(all -> body.put(
-                        "total", counts.stream().mapToLong(Future::result).sum()));
+    private static ApiResponse withNextLink(ApiResponse response, List<JournalEntry> page, String filterQuery) {
+        if (page.size() < PAGE) {
+            return response;
+        }
+        long last = page.get(PAGE - 1).position();
+        return response.with("link", "</v1/messages?after=%d%s>; rel=\"next\"".formatted(last, filterQuery));
+    }
+
+    /** Returns whether a list includes erased messages. A rejected message keeps its state when it is erased. */
+    private static boolean includesErased(RoutingContext context) {
+        String erased = context.request().getParam("erased", "true");
+        if (!erased.matches("true|false")) {
+            throw Problems.malformed("The parameter 'erased' must be true or false.");
+        }
+        return Boolean.parseBoolean(erased);
     }
 
     private static Set<MessageState> states(String list) {

@@ -143,11 +143,15 @@ public final class Journal {
      * Returns the messages that are in one of the given states and come after the journal position {@code after},
      * oldest first.
      */
-    public Future<List<JournalEntry>> list(Set<MessageState> states, long after, int limit) {
+    public Future<List<JournalEntry>> list(Set<MessageState> states, boolean withErased, long after, int limit) {
+        return run(() ->
+                messages.where(condition(states, withErased) + " AND place > ? ORDER BY place LIMIT ?", after, limit));
+    }
+
+    private static String condition(Set<MessageState> states, boolean withErased) {
         String stateList =
                 states.stream().map(state -> "'" + state.wire() + "'").collect(Collectors.joining(", "));
-        return run(() ->
-                messages.where("state IN (" + stateList + ") AND place > ? ORDER BY place LIMIT ?", after, limit));
+        return "state IN (" + stateList + ")" + (withErased ? "" : " AND details IS NOT NULL");
     }
 
     /**
@@ -299,11 +303,10 @@ public final class Journal {
         });
     }
 
-    /** Returns the number of messages in a state. */
-    public Future<Long> count(MessageState state) {
-        return run(
-                () -> file.query("SELECT count(*) FROM messages WHERE state = ?", row -> row.getLong(1), state.wire())
-                        .get(0));
+    /** Returns the number of messages in the given states. */
+    public Future<Long> count(Set<MessageState> states, boolean withErased) {
+        String query = "SELECT count(*) FROM messages WHERE " + condition(states, withErased);
+        return run(() -> file.query(query, row -> row.getLong(1)).get(0));
     }
 
     /**

@@ -2,6 +2,7 @@ package health.countersign.app.command.message;
 
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
+import health.countersign.client.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,6 +29,10 @@ final class DiscardMessageCommand extends MessageCommandBase {
         String path = path(id);
         printCommitted(console, call(api -> api.delete(path)));
         print(console, "erased", id);
+        Response status = gateway().send((vertx, api) -> api.get(path));
+        if (status.isSuccess() && status.json().getString("state").equals("delivered")) {
+            print(console, "warning", "The message had already been delivered. Its data remains on the card.");
+        }
         return ExitCode.OK;
     }
 }

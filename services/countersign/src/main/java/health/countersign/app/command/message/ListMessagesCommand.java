@@ -73,7 +73,7 @@ final class ListMessagesCommand extends MessageCommandBase {
         if (number != null) {
             return "&number=" + URLEncoder.encode(number, UTF_8);
         }
-        return states == null ? "" : "&state=" + URLEncoder.encode(states, UTF_8);
+        return states == null ? "&erased=false" : "&state=" + URLEncoder.encode(states, UTF_8);
     }
 
     private static void printSummary(Console console, JsonObject message) {
@@ -85,6 +85,9 @@ final class ListMessagesCommand extends MessageCommandBase {
                         message.getString("type", message.getString("format")),
                         ConsortiumStatusFormatter.names(message.getJsonArray("numbers", new JsonArray())))
                 .strip());
+        if (message.getBoolean("erased")) {
+            console.line("  erased");
+        }
         String reason = message.getString("reason", message.getString("withheld", ""));
         if (!reason.isEmpty()) {
             console.line("  " + reason);
