@@ -310,6 +310,10 @@ paths:
             type: string
             default: waiting,refused,rejected
             pattern: '^((queued|waiting|refused|rejected|delivered|discarded)(,(?!$)|$)){1,6}$'
+        - name: erased
+          in: query
+          description: Whether to include messages whose content has been erased.
+          schema: {type: string, enum: ["true", "false"], default: "true"}
         - name: after
           in: query
           description: The `place` of the last message on the previous page.
