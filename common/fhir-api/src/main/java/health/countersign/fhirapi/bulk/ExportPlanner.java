@@ -73,6 +73,8 @@ final class ExportPlanner {
     }
 
     private void prepare(SqlSession session) {
+        // A token with fewer scopes than at the kick-off would silently remove types from the manifest.
+        job.kickOff().types().forEach(client.access(session)::require);
         request.group()
                 .ifPresent(id -> members = new GroupCardFinder(session).cards(id, request.since(), job.started()));
         hasDirectoryChanges = new DirectoryRepository(new ResourceRepository(session))

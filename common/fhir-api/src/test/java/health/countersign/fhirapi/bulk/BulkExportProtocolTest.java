@@ -135,6 +135,7 @@ class BulkExportProtocolTest extends BulkExportFixture {
         String path = status.substring(client.baseUrl().length() + 1);
         Client other = client(A, "somebody-else", SYSTEM);
 
+        expect(403, client(A, "warehouse", "system/Patient.rs").get(status));
         assertThat(new Client(serve(A, true), client.token()).await(path).labels())
                 .hasSize(4);
         expect(404, other.get(status));
