@@ -2,6 +2,7 @@ package health.countersign.partners;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.app.CountersignMain;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.GenesisWriter;
@@ -42,6 +43,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -100,7 +102,11 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
                 .await();
         for (String organization : folders.keySet()) {
             String publicUrl = url(organization);
-            start(organization, settings -> settings.putObject("fhir").put("public-url", publicUrl));
+            start(
+                    organization,
+                    settings -> settings.putObject("fhir")
+                            .put("public-url", publicUrl)
+                            .put("bulk-export", true));
         }
         FirstAmendmentSubmitter.apply(files);
     }
@@ -153,6 +159,12 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
                 .notificationToken(new OrganizationId(organization), "partner", LocalTokenScopes.ALL);
     }
 
+    /** Runs a {@code countersign} command for this consortium, and returns its exit code. */
+    int runCommand(String command, String argument) {
+        return CountersignMain.commandLine()
+                .execute(command, argument, "--dir", files.directory().toString());
+    }
+
     void stop(String organization) {
         services.remove(organization).stop().await();
     }
@@ -164,7 +176,11 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
 
     /** Returns a token with all scopes for an organization. It is valid for ten minutes. */
     String token(String organization) {
-        return LocalKeyTokenIssuer.of(files).token(new OrganizationId(organization), "partner", LocalTokenScopes.ALL);
+        return token(organization, LocalTokenScopes.ALL);
+    }
+
+    String token(String organization, Set<String> scopes) {
+        return LocalKeyTokenIssuer.of(files).token(new OrganizationId(organization), "partner", scopes);
     }
 
     @Override
