@@ -35,7 +35,7 @@ export const emptyText = (view, text) => (mayLackEntries(view.record) ? words.no
 export const entryList = (view, entries, empty = '', pageSize = undefined) => list(entries, (/** @type {Entry} */ each) => item(each, view), emptyText(view, empty), pageSize);
 
 /** @type {(view: View, entries: Entry[], ...groups: string[]) => Entry[]} */
-export const inGroups = ({ record }, entries, ...groups) => entries.filter((each) => groups.includes(record.read(each).group ?? ''));
+const inGroups = ({ record }, entries, ...groups) => entries.filter((each) => groups.includes(record.read(each).group ?? ''));
 
 /**
  * Returns a section, or false if it would be empty.

@@ -1,7 +1,7 @@
 // Finds the resources that belong in the patient banner: flags, advance directives and resuscitation status.
 
-import { codesIn, HL7, LOINC, SNOMED } from './datatypes.js';
-import { many } from './json.js';
+import { codesIn, HL7, LOINC, SNOMED, systemOf } from './datatypes.js';
+import { lookup, many, textOf } from './json.js';
 import { isInactive } from './status.js';
 import { hasEnded } from './time.js';
 
@@ -22,8 +22,8 @@ const ENDED_STATUSES = ['inactive', 'rejected', 'revoked', 'cancelled', 'entered
 export const ALERT_TYPES = ['Flag', 'Consent', 'Condition', 'ServiceRequest', 'Observation'];
 
 /** @type {(concepts: Json[]) => boolean} */
-const concernsResuscitation = (concepts) => Object.entries(RESUSCITATION_CODES)
-  .some(([system, codes]) => codesIn(concepts, system).some((code) => codes.includes(code)));
+const concernsResuscitation = (concepts) => concepts
+  .some((concept) => many(concept?.coding).some((coding) => lookup(RESUSCITATION_CODES, systemOf(coding))?.includes(textOf(coding.code))));
 
 /**
  * Returns whether a Consent is an advance directive. Such a Consent does not control access to the record.

@@ -34,8 +34,11 @@ const currencyFormats = new Map();
  *
  * @type {(coding: Json) => string}
  */
-export const systemOf = (coding) => lookup(SYSTEM_ALIASES, coding.system) ?? textOf(coding.system)
-  .replace(/^http:\/\/hl7\.org\/fhir\/(v[23])\/(\w+)$/, `${HL7}$1-$2`).replace(/^http:\/\/hl7\.org\/fhir\/([a-z-]+)$/, `${HL7}$1`);
+export function systemOf(coding) {
+  const system = textOf(coding.system);
+  if (!system.startsWith('http://hl7.org/')) return lookup(SYSTEM_ALIASES, system) ?? system;
+  return system.replace(/^http:\/\/hl7\.org\/fhir\/(v[23])\/(\w+)$/, `${HL7}$1-$2`).replace(/^http:\/\/hl7\.org\/fhir\/([a-z-]+)$/, `${HL7}$1`);
+}
 
 /**
  * Returns the codes that CodeableConcepts have in some code systems.
@@ -58,10 +61,10 @@ export const formatNumber = (value) => (typeof value === 'number' ? NUMBERS.form
 export const formatCode = (code) => lookup(terms.codes, code) ?? textOf(code);
 
 /** @type {(element: Json) => string} */
-export const formatAbsentReason = (element) => formatCode(extension(element, DATA_ABSENT_REASON)?.valueCode);
+const formatAbsentReason = (element) => formatCode(extension(element, DATA_ABSENT_REASON)?.valueCode);
 
 /** @type {(coding: Json) => string} */
-export const formatCoding = (coding) => textOf(coding?.display) || (coding && systemOf(coding).startsWith(HL7) ? formatCode(coding.code) : textOf(coding?.code));
+const formatCoding = (coding) => textOf(coding?.display) || (coding && systemOf(coding).startsWith(HL7) ? formatCode(coding.code) : textOf(coding?.code));
 
 /** @type {(concept: Json) => string} */
 export function formatConcept(concept) {

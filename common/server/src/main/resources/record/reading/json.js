@@ -3,7 +3,10 @@
 /** @typedef {any} Json a FHIR resource, or one of its elements */
 
 /** @type {(value: Json) => Json[]} */
-export const many = (value) => (Array.isArray(value) ? value : [value]).filter((each) => each !== null && each !== undefined);
+export function many(value) {
+  if (value === null || value === undefined) return [];
+  return Array.isArray(value) ? value.filter((each) => each !== null && each !== undefined) : [value];
+}
 
 /**
  * Returns a primitive value as a string, and an empty string for anything else.

@@ -87,7 +87,7 @@ const READERS = {
  *
  * @type {() => Context}
  */
-export const emptyContext = () => ({ now: Date.now(), patient: undefined, resolve: () => undefined });
+const emptyContext = () => ({ now: Date.now(), patient: undefined, resolve: () => undefined });
 
 /** @type {(resource: Json, context?: Context) => Reading} */
 export function read(resource, context = emptyContext()) {
