@@ -51,7 +51,7 @@ class CapabilityStatementBuilderTest {
         assertThat(patient.path("interaction").findValuesAsText("code")).contains("patch");
         assertThat(patient.path("conditionalCreate").asBoolean()).isTrue();
         assertThat(patient.path("operation").findValuesAsText("name"))
-                .containsExactly("validate", "meta", "everything", "match");
+                .containsExactly("validate", "meta", "everything", "match", "summary");
         assertThat(patient.path("searchParam").findValuesAsText("name")).contains("race", "death-date");
         assertThat(patient.path("searchRevInclude"))
                 .extracting(JsonNode::asText)
