@@ -17,11 +17,12 @@ const isNamedByReference = ({ card, type, id, reference }, sha256Hex) => `${type
  * @param {import('./view.js').View} view
  * @returns {Promise<{checked: {entry: DirectoryEntry, steps: Step[]}[], withheld: number}>}
  */
-export async function verifyDirectoryMedications({ record, server }) {
+export async function verifyDirectoryMedications({ record, server, isPatient }) {
   /** @type {DirectoryEntry[]} */
   const medications = [...record.directory.values()].filter((entry) => entry.type === 'Medication');
   const checked = [];
-  for (const entry of medications) {
+  // A patient gets a directory's change without its ledger transaction, which concerns other patients.
+  for (const entry of isPatient ? [] : medications) {
     const [{ verify }, { sha256Hex }] = await Promise.all([import('./verify.js'), import('./hashes.js')]);
     try {
       /** @type {Step[]} */

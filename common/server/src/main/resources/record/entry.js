@@ -61,7 +61,7 @@ function open(entry, view) {
   const box = dialog(view.record.title(entry),
     el('div', { class: 'entry-summary', tabindex: '-1', autofocus: true }, qualifiers(entry, view), details(entry, view), source(entry, view)),
     later(() => elements(entry, view), (list) => list),
-    checkEntry(entry, view),
+    !(view.isPatient && view.record.directory.has(entry.reference)) && checkEntry(entry, view),
     originalParts(entry, view),
     lazyDetails(labels.source, () => el('pre', { class: 'source' }, JSON.stringify(entry.resource, null, 2))),
     lazyDetails(words.history, () => history(view, entry)),

@@ -205,6 +205,12 @@ class ChartPageIT extends MemberApiTestBase {
         assertThat(summary(MEDICATIONS)).containsText("Digoxin 0.125 mg");
         record.assertVerification("All 3 entries are " + RecordPageDriver.VERIFIED);
 
+        try (Page own = chromium.page(Chromium.NARROW)) {
+            own.navigate("http://127.0.0.1:%d/record/#token=%s"
+                    .formatted(consortium.port(HOSPITAL), consortium.patientToken(HOSPITAL, patient)));
+            new RecordPageDriver(own).assertVerification("All 2 entries are " + RecordPageDriver.VERIFIED, "1 entry");
+        }
+
         page.route(
                 "**/v1/cards/" + card + "?*",
                 route -> route.fulfill(

@@ -281,13 +281,6 @@ class PatientSummaryIT {
         }
     }
 
-    private static int countChanges(OrganizationId organization, String cardId) throws Exception {
-        return tree(send(organization, "GET", "/v1/cards/" + cardId + "/history", "")
-                        .body())
-                .path("changes")
-                .size();
-    }
-
     private static List<String> activeEntries(JsonNode bundle) {
         return bundle.findValues("resource").stream()
                 .filter(resource -> resource.path("resourceType")

@@ -1,5 +1,6 @@
 package health.countersign.fhirapi.bulk;
 
+import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.member.access.ResourceAccessPolicy;
@@ -55,7 +56,7 @@ final class ExportFileReader {
      *
      * @param unaudited the cards in this chunk that the audit log does not list for the job yet
      */
-    record Chunk(byte[] ndjson, Set<CardId> unaudited, boolean isLast) {}
+    record Chunk(Bytes ndjson, Set<CardId> unaudited, boolean isLast) {}
 
     ExportFileReader(ExportClient client, ExportJob job, ExportPlan plan, String type) {
         this.client = client;
@@ -88,7 +89,7 @@ final class ExportFileReader {
                 unaudited.add(card.card());
             }
         }
-        byte[] ndjson = lines.toString().getBytes(StandardCharsets.UTF_8);
+        Bytes ndjson = Bytes.of(lines.toString().getBytes(StandardCharsets.UTF_8));
         lines.setLength(0);
         return new Chunk(ndjson, unaudited, cards.isEmpty());
     }

@@ -120,7 +120,8 @@ public final class ExportService {
                 .compose(job -> store.read(session -> open(session, client, job, file))
                         .compose(reader -> SequentialFutures.repeat(() -> store.read(reader::next)
                                 .compose(chunk -> audit(client, job, chunk.unaudited())
-                                        .compose(v -> output.apply(chunk.ndjson()))
+                                        .compose(
+                                                v -> output.apply(chunk.ndjson().array()))
                                         .map(!chunk.isLast())))));
     }
 

@@ -157,7 +157,7 @@ public final class DemoCommand extends ConsoleCommand {
                 + " use 'demo --cluster' for real BigchainDB, a Kafka cluster and PostgreSQL");
         try (LocalConsortium local = LocalConsortiumStarter.start(console, settings)) {
             boolean passed = run.run(local.running(), () -> {});
-            keepRunning(console, StartupBanner.lines(local), stop);
+            keepRunning(console, StartupBanner.lines(local, false), stop);
             return passed ? ExitCode.OK : ExitCode.NO;
         } finally {
             LogConfigurator.quiet(false);

@@ -2,7 +2,7 @@ package health.countersign.lab.signin;
 
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.OrganizationId;
-import health.countersign.lab.signin.AuthorizationCodes.Callback;
+import health.countersign.lab.signin.AuthorizationCodes.AuthorizationCallback;
 import health.countersign.platform.auth.SmartScope;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ record AppRequest(
         String fhirBase,
         List<String> scopes,
         Optional<String> nonce,
-        Callback callback) {
+        AuthorizationCallback callback) {
     /** Validates a request whose client and redirect URI are registered, or throws {@link OAuthException}. */
     static AppRequest of(RequestParameters parameters, SignInAddresses addresses) {
         if (!parameters.required("response_type").equals("code")) {
@@ -39,7 +39,7 @@ record AppRequest(
                 fhirBase,
                 parameters.scopes(),
                 parameters.optional("nonce"),
-                Callback.of(parameters));
+                AuthorizationCallback.of(parameters));
         if (request.grantableScopes().isEmpty()) {
             throw new OAuthException("invalid_scope", "Request at least one patient/ or user/ scope, or openid.");
         }

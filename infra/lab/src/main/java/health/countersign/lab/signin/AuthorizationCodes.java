@@ -13,19 +13,19 @@ final class AuthorizationCodes {
     private static final Duration LIFETIME = Duration.ofMinutes(1);
 
     /** The parts of an authorization request that determine where a code goes and who can redeem it. */
-    record Callback(String redirectUri, String state, String challenge) {
-        static Callback of(RequestParameters parameters) {
+    record AuthorizationCallback(String redirectUri, String state, String challenge) {
+        static AuthorizationCallback of(RequestParameters parameters) {
             if (!parameters.optional("code_challenge_method").equals(Optional.of("S256"))) {
                 throw new OAuthException("invalid_request", "PKCE is required: 'code_challenge_method' must be S256.");
             }
-            return new Callback(
+            return new AuthorizationCallback(
                     parameters.required("redirect_uri"),
                     parameters.required("state"),
                     parameters.required("code_challenge"));
         }
     }
 
-    private record IssuedCode(Callback callback, Grant grant) {}
+    private record IssuedCode(AuthorizationCallback callback, Grant grant) {}
 
     private final ExpiringStore<IssuedCode> codes;
 
@@ -34,7 +34,7 @@ final class AuthorizationCodes {
     }
 
     /** Issues a code, and returns the address that delivers it to the client. */
-    String issue(Callback callback, Grant grant) {
+    String issue(AuthorizationCallback callback, Grant grant) {
         String code = codes.add(new IssuedCode(callback, grant));
         return BrowserResponses.withQuery(callback.redirectUri(), Map.of("code", code, "state", callback.state()));
     }

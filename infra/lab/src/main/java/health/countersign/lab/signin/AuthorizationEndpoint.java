@@ -1,7 +1,7 @@
 package health.countersign.lab.signin;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.lab.signin.AuthorizationCodes.Callback;
+import health.countersign.lab.signin.AuthorizationCodes.AuthorizationCallback;
 import health.countersign.lab.signin.Grant.PageGrant;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -55,7 +55,7 @@ final class AuthorizationEndpoint {
         String redirectUri = parameters.required("redirect_uri");
         Optional<PageGrant> page = session.grantFor(context, redirectUri);
         if (page.isPresent()) {
-            BrowserResponses.redirect(context, codes.issue(Callback.of(parameters), page.get()));
+            BrowserResponses.redirect(context, codes.issue(AuthorizationCallback.of(parameters), page.get()));
             return;
         }
         String client = parameters.optional("client_id").orElse("");
@@ -93,7 +93,7 @@ final class AuthorizationEndpoint {
     private void decide(RoutingContext context) {
         RequestParameters form = RequestParameters.of(context);
         Approval approval = findApproval(form);
-        Callback callback = approval.request().callback();
+        AuthorizationCallback callback = approval.request().callback();
         if (form.required("decision").equals("allow")) {
             BrowserResponses.redirect(context, codes.issue(callback, approval.grant(form)));
         } else {
