@@ -88,6 +88,10 @@ class RecordQuestionsIT {
 
         assertThat(record.section("Summary", "Recent activity"))
                 .containsText(Pattern.compile("Last visit.*May 3, 2025.*New since"));
+        Locator more = record.section("Summary", "Recent activity").locator(".more button");
+        while (more.isVisible()) {
+            more.click();
+        }
         assertThat(record.section("Summary", "Recent activity")).containsText("Dental consultation and report");
     }
 
