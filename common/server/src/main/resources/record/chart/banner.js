@@ -44,8 +44,9 @@ function demographics({ record }, patient) {
   if (!record.reads('identity')) return quiet(words.identityClosed);
   const death = formatDeath(record.subject);
   const age = !death && ageAt(patient.birthDate, record.now);
+  const facts = [age, lookup(words.gender, patient.gender), patient.birthDate && words.born(formatDate(patient.birthDate)), primaryIdentifier(patient, record.now)];
   return el('p', { class: 'demographic-line' }, death && [el('strong', { class: 'deceased' }, death), ' '],
-    join(' · ', [age, lookup(words.gender, patient.gender), patient.birthDate && words.born(formatDate(patient.birthDate)), primaryIdentifier(patient, record.now)]));
+    facts.filter(Boolean).map((fact, index) => [index > 0 && ' · ', el('span', {}, fact)]));
 }
 
 /** @type {(view: View, entry: Entry) => HTMLElement} */

@@ -39,7 +39,7 @@ function history(series, view) {
     view.consortium.name(each.author),
   ];
   return [
-    plots.length > 0 && later(() => import('./trend-chart.js'), (/** @type {typeof import('./trend-chart.js')} */ { trendCharts }) => trendCharts(title, plots)),
+    plots.length > 0 && later(() => import('./trend-chart.js'), (/** @type {typeof import('./trend-chart.js')} */ { trendCharts }) => trendCharts(title, plots, view.signal)),
     table([labels.date, labels.value, labels.referenceRange, labels.recordedBy], series.entries, cells, '', HISTORY_PAGE_SIZE),
   ];
 }

@@ -117,10 +117,12 @@ function trendChart(title, plot) {
 /**
  * Returns the charts of a test, with buttons that set their common time span.
  *
- * @type {(title: string, plots: Plot[]) => HTMLElement[]}
+ * @type {(title: string, plots: Plot[], signal: AbortSignal) => HTMLElement[]}
  */
-export function trendCharts(title, plots) {
+export function trendCharts(title, plots, signal) {
   const charts = plots.map((plot) => trendChart(title, plot));
+  // A canvas keeps its colors until it is drawn again.
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => charts.forEach(({ chart }) => chart.redraw()), { signal });
   const times = plots.flatMap(({ lines, markers }) => [...lines.flatMap((line) => line.points), ...markers]).map(({ at }) => at).sort((one, other) => one - other);
   const [first, last] = [times[0], times[times.length - 1]];
   const spans = [{ text: labels.allTime, start: first }, ...Object.entries(labels.timeSpans).map(([days, text]) => ({ text, start: last - Number(days) * DAY_MILLIS })).reverse()]

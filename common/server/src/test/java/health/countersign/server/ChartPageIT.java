@@ -8,6 +8,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
 import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.platform.http.Chromium;
@@ -106,7 +107,11 @@ class ChartPageIT extends MemberApiTestBase {
         assertThat(trend.locator("figcaption")).containsText("another unit");
         button(trend, "7 days").click();
         assertThat(button(trend, "7 days")).hasAttribute("aria-pressed", "true");
+        Object light = trend.locator("canvas").evaluate("canvas => canvas.toDataURL()");
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+        page.waitForFunction("light => document.querySelector('.plot canvas').toDataURL() !== light", light);
         assertThat(Chromium.a11yViolations(page)).isEmpty();
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
         assertThat(chromium.errors()).isEmpty();
     }
 
