@@ -93,3 +93,6 @@ export const requireEd25519 = async () => {
   if (!globalThis.crypto?.subtle) throw new Error('Signatures can be checked only over HTTPS');
   await read('11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo');
 };
+
+/** Returns the id that every organization's FHIR API accepts for an entry. */
+export const globalId = ({ card, type, id }) => sha256Hex(`${card} ${type}/${id} 0`).slice(0, 32);

@@ -1,16 +1,9 @@
 // Fetches the FHIR Bundles that a user can download.
 
-import { sha256Hex } from '../hashes.js';
+import { globalId } from '../hashes.js';
 import { parseExactly } from '../server.js';
 
 /** @typedef {import('../view.js').View} View */
-
-/**
- * Returns the id that every organization's FHIR API accepts for an entry.
- *
- * @type {(entry: {card: string, type: string, id: string}) => string}
- */
-export const globalId = ({ card, type, id }) => sha256Hex(`${card} ${type}/${id} 0`).slice(0, 32);
 
 /** @type {(view: View) => string} */
 const patientPath = ({ record }) => `/fhir/Patient/${globalId(record.of('Patient')[0])}`;

@@ -1,9 +1,8 @@
 // Builds an excerpt: a pack that proves the entries of one Bundle (docs/reference/pack-format.md, "Excerpts").
 
 import { charter } from '../consortium.js';
-import { bytes, canonical, digest, maskLeaf } from '../hashes.js';
+import { bytes, canonical, digest, globalId, maskLeaf } from '../hashes.js';
 import { Problem } from '../server.js';
-import { globalId } from './bundles.js';
 import { words } from './words.js';
 import { zip } from './zip.js';
 
