@@ -3,6 +3,7 @@ package health.countersign.member.view;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
+import health.countersign.member.access.PatientNameReader;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.view.ProposalStatusRenderer.Report;

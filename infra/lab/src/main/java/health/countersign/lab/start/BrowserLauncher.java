@@ -3,13 +3,13 @@ package health.countersign.lab.start;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.consortium.keys.OwnerOnlyFileWriter;
+import health.countersign.processes.DesktopOpenCommand;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -32,16 +32,7 @@ public final class BrowserLauncher {
 
     /** Returns the launcher for this machine's desktop. */
     public static BrowserLauncher forDesktop() {
-        return new BrowserLauncher(command(System.getProperty("os.name"), System.getenv()));
-    }
-
-    static List<String> command(String operatingSystem, Map<String, String> environment) {
-        if (operatingSystem.startsWith("Mac")) {
-            return environment.containsKey("SSH_CONNECTION") ? List.of() : List.of("open");
-        }
-        String display = environment.getOrDefault("DISPLAY", "") + environment.getOrDefault("WAYLAND_DISPLAY", "");
-        // Without its own session, a newly started browser would also receive the Ctrl-C that stops the consortium.
-        return display.isEmpty() ? List.of() : List.of("setsid", "xdg-open");
+        return new BrowserLauncher(DesktopOpenCommand.find());
     }
 
     /**

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,14 +34,5 @@ class BrowserLauncherTest {
         assertThat(new BrowserLauncher(List.of()).open(LINK, redirect)).isFalse();
         assertThat(new BrowserLauncher(List.of(directory.resolve("missing").toString())).open(LINK, redirect))
                 .isFalse();
-    }
-
-    @Test
-    void needsDesktop() {
-        assertThat(BrowserLauncher.command("Linux", Map.of())).isEmpty();
-        assertThat(BrowserLauncher.command("Linux", Map.of("DISPLAY", ":0"))).contains("xdg-open");
-        assertThat(BrowserLauncher.command("Mac OS X", Map.of())).containsExactly("open");
-        assertThat(BrowserLauncher.command("Mac OS X", Map.of("SSH_CONNECTION", "remote")))
-                .isEmpty();
     }
 }

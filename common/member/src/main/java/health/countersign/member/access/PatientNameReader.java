@@ -1,7 +1,6 @@
-package health.countersign.member.view;
+package health.countersign.member.access;
 
 import health.countersign.domain.CardId;
-import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.Comparator;
 
