@@ -51,6 +51,7 @@ class ChartSettingsTest {
      * when the need arises.
      */
     private static final Set<String> LEFT_AT_THEIR_DEFAULTS = Set.of(
+            "auth.gateway.address-file",
             "http.body-limit",
             "http.idle",
             "http.timeout",
@@ -200,6 +201,8 @@ class ChartSettingsTest {
             // another organization's service. It has no rules that depend on the privacy mode either.
             missing.removeIf(key -> type == NotificationSettings.class && key.startsWith("auth.outbound."));
             missing.removeIf(key -> type == NotificationSettings.class && key.equals("auth.privacy"));
+            // Only an organization's service forwards requests to a gateway.
+            missing.removeIf(key -> type != MemberSettings.class && key.equals("auth.gateway.url"));
             left.addAll(missing);
         });
         assertThat(given).hasSize(3);

@@ -140,7 +140,8 @@ public final class FhirReader {
                 .toList();
     }
 
-    private void require(String type) {
+    /** Fails with 403 unless the caller may read resources of a type. */
+    public void require(String type) {
         access.require(type);
         searchVisibility.require(type);
     }

@@ -32,26 +32,32 @@ public record SummaryRequest(
     /**
      * Parses a request whose path {@link #matches}.
      *
-     * @throws health.countersign.platform.http.ProblemException if a parameter is missing, invalid or not supported
+     * @throws health.countersign.platform.http.ProblemException if a parameter is invalid or not supported
      */
     public static SummaryRequest of(List<String> path, List<Map.Entry<String, String>> parameters) {
         parameters.forEach(parameter -> check(parameter.getKey(), parameter.getValue()));
         List<Map.Entry<String, String>> identifiers = parameters.stream()
                 .filter(parameter -> parameter.getKey().equals(IDENTIFIER))
                 .toList();
-        if (identifiers.isEmpty() == (path.size() == 2)) {
-            throw SearchQuery.invalid(
-                    IDENTIFIER,
-                    "Name the patient either in the path, as in Patient/123/$summary,"
-                            + " or by identifier, as in Patient/$summary?identifier=system|value.");
-        }
         boolean restricted = !parameters.contains(Map.entry(RESTRICTED, "false"));
         String text = String.join("/", path);
+        if (identifiers.isEmpty() == (path.size() == 2)) {
+            return new SummaryRequest(text, SummaryRequest::rejectUnnamedPatient, restricted);
+        }
         if (identifiers.isEmpty()) {
             return new SummaryRequest(text, reader -> reader.medicalRecord(path.get(1)), restricted);
         }
         SearchQuery query = new SearchQuery.Parser("Patient", false).read(identifiers);
         return new SummaryRequest(text + "?" + query.text(), reader -> reader.medicalRecord(query), restricted);
+    }
+
+    /** Checks the caller's scopes first, so that a token without read access gets 403 as on every other read. */
+    private static MedicalRecordReader rejectUnnamedPatient(FhirReader reader) {
+        reader.require("Patient");
+        throw SearchQuery.invalid(
+                IDENTIFIER,
+                "Name the patient either in the path, as in Patient/123/$summary,"
+                        + " or by identifier, as in Patient/$summary?identifier=system|value.");
     }
 
     private static void check(String name, String value) {

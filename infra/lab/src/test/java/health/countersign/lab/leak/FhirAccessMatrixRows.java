@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpMethod;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -75,7 +76,32 @@ final class FhirAccessMatrixRows {
         }
         rows.put("POST /fhir", () -> own.expect(HttpMethod.POST, "/fhir", 400));
         auditEvents(rows, own);
+        groups(rows, own);
+        exports(rows, own);
         return rows;
+    }
+
+    private static void groups(Map<String, Runnable> rows, EndpointRequests own) {
+        rows.put("GET /fhir/Group", () -> own.expect(HttpMethod.GET, "/fhir/Group", 200));
+        rows.put("POST /fhir/Group", () -> own.expect(HttpMethod.POST, "/fhir/Group", 400));
+        rows.put("GET /fhir/Group/:id", () -> own.expect(HttpMethod.GET, "/fhir/Group/none", 404));
+        rows.put("PUT /fhir/Group/:id", () -> own.expect(HttpMethod.PUT, "/fhir/Group/none", 400));
+        rows.put("DELETE /fhir/Group/:id", () -> own.expect(HttpMethod.DELETE, "/fhir/Group/none", 204));
+    }
+
+    /** A bulk export requires a {@code system/} scope, which no caller of the matrix has. */
+    private static void exports(Map<String, Runnable> rows, EndpointRequests own) {
+        BiConsumer<HttpMethod, String> refused = (method, route) ->
+                rows.put(method + " " + route, () -> own.expect(method, route.replaceAll(":\\w+", "none"), 403));
+        for (String level : List.of("/fhir/", "/fhir/Patient/", "/fhir/Group/:id/")) {
+            for (String operation : List.of("$export", "%24export")) {
+                refused.accept(HttpMethod.GET, level + operation);
+                refused.accept(HttpMethod.POST, level + operation);
+            }
+        }
+        refused.accept(HttpMethod.GET, "/fhir/_export/:job");
+        refused.accept(HttpMethod.DELETE, "/fhir/_export/:job");
+        refused.accept(HttpMethod.GET, "/fhir/_export/:job/:file");
     }
 
     private static void auditEvents(Map<String, Runnable> rows, EndpointRequests own) {

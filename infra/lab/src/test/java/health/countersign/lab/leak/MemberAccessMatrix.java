@@ -39,8 +39,14 @@ public final class MemberAccessMatrix {
             "/docs/swagger-ui-bundle.js");
 
     /** The paths of the patient record web page, which serves no personal data without a token. */
-    private static final List<String> PAGE =
-            List.of("/", "/record", "/record/", "/record/settings.json", "/record/:file", "/record/:folder/:file");
+    private static final List<String> PAGE = List.of(
+            "/",
+            "/record",
+            "/record/",
+            "/record/settings.json",
+            "/record/:file",
+            "/record/pdfjs/:file",
+            "/record/:folder/:file");
 
     private final OrganizationId service;
     private final URI address;
@@ -63,13 +69,7 @@ public final class MemberAccessMatrix {
         this.callers = callers;
         rows.put("* *", () -> {}); // the handlers for limits and tracing run first and send no response
         rows.put("* /v1/", () -> {}); // This route only checks the access token.
-        for (String path : OPEN) {
-            rows.put("GET " + path, () -> expectPublic(path));
-        }
-        for (String route : PAGE) {
-            String path = route.replace(":file", "app.js");
-            rows.put("GET " + route, () -> expectPublic(path));
-        }
+        addPublicFiles();
         rows.put("POST /v1/cards", () -> expectOwn(HttpMethod.POST, "/v1/cards", 400));
         rows.put("POST /v1/cards/:card/changes", () -> expectOnCards("/changes", HttpMethod.POST, parties -> 400));
         rows.put("POST /v1/cards/:card/parties", () -> expectOnCards("/parties", HttpMethod.POST, parties -> 400));
@@ -94,6 +94,18 @@ public final class MemberAccessMatrix {
                 (method, path, status) -> callers.forEach(caller -> add(caller, method, path, status)),
                 this::expectOwn,
                 section -> canaries.reads(service, section, Parties.ALL)));
+    }
+
+    private void addPublicFiles() {
+        for (String path : OPEN) {
+            rows.put("GET " + path, () -> expectPublic(path));
+        }
+        for (String route : PAGE) {
+            String path = route.replace(":folder/:file", "chart/banner.js")
+                    .replace("pdfjs/:file", "pdfjs/pdf.js")
+                    .replace(":file", "app.js");
+            rows.put("GET " + route, () -> expectPublic(path));
+        }
     }
 
     private void addWorkLists() {
@@ -186,6 +198,13 @@ public final class MemberAccessMatrix {
         rows.put(
                 "DELETE /v1/proposals/:change",
                 () -> expectOwn(HttpMethod.DELETE, "/v1/proposals/" + "ab".repeat(32), 404));
+        rows.put(
+                "GET /v1/proposals/:change/signatures",
+                () -> expectOwn(HttpMethod.GET, "/v1/proposals/" + "ab".repeat(32) + "/signatures", 404));
+        rows.put(
+                "GET /v1/cards/:card/changed",
+                () -> expectOwn(
+                        HttpMethod.GET, CARD.formatted("00000000-0000-4000-8000-000000000001") + "/changed", 400));
         rows.put("* /v1/trace/:anything", () -> {}); // This route only handles CORS, so it has no test cases.
         rows.put("GET /v1/trace/:anything", this::traces);
     }
