@@ -235,7 +235,7 @@ class FhirDefaultsIT extends MemberApiTestBase {
                 "GET /Patient/_history",
                 "GET /$export",
                 "POST /Patient/$merge",
-                "GET /Patient/1/%24summary",
+                "GET /Patient/1/%24graph",
                 "GET /Patient/1/Observation",
                 "GET ?_type=Patient")) {
             assertThat(expectBody(400, request, ""))
