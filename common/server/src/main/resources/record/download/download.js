@@ -60,7 +60,8 @@ export function downloadPart(view) {
     view.record.reads('medical') && [
       el('h3', {}, words.summary),
       el('p', {}, words.summaryHint),
-      view.consortium.enforcesRestrictions && el('label', {}, restricted, words.withRestricted),
+      // A guardian must not be led to wonder about restricted entries. The server includes only those that were shared.
+      view.consortium.enforcesRestrictions && !view.isGuardian && el('label', {}, restricted, words.withRestricted),
       el('div', {}, action(words.downloadSummary, 'summary', false), action(words.downloadSummaryProof, 'summary', true)),
     ],
     el('h3', {}, words.record),
