@@ -65,7 +65,7 @@ export function downloadPart(view) {
       el('div', {}, action(words.downloadSummary, 'summary', false), action(words.downloadSummaryProof, 'summary', true)),
     ],
     el('h3', {}, words.record),
-    el('p', {}, words.recordHint),
+    el('p', {}, words.recordHint, !view.isGuardian && ` ${words.recordHasRestricted}`),
     el('div', {}, action(words.downloadRecord, 'record', false), action(words.downloadRecordProof, 'record', true)),
     status,
     alert,
