@@ -201,8 +201,8 @@ class ChartSettingsTest {
             // another organization's service. It has no rules that depend on the privacy mode either.
             missing.removeIf(key -> type == NotificationSettings.class && key.startsWith("auth.outbound."));
             missing.removeIf(key -> type == NotificationSettings.class && key.equals("auth.privacy"));
-            // Only an organization's service forwards requests to a gateway.
-            missing.removeIf(key -> type != MemberSettings.class && key.equals("auth.gateway.url"));
+            // The chart derives this setting if a gateway is enabled, which HelmChartRendererTest checks.
+            missing.remove("auth.gateway.url");
             left.addAll(missing);
         });
         assertThat(given).hasSize(3);
