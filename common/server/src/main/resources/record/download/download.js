@@ -6,7 +6,7 @@ import { words } from './words.js';
 
 /** @typedef {import('../view.js').View} View */
 
-/** How long a browser may take to start reading a downloaded file, in milliseconds. */
+/** The time in milliseconds that a browser has to start reading a downloaded file. */
 const URL_LIFETIME = 60_000;
 
 /** @type {(name: string, blob: Blob) => void} */

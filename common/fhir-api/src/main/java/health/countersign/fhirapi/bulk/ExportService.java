@@ -24,12 +24,12 @@ import java.util.function.Function;
 
 /** Starts, reports, streams and deletes export jobs. A job is available only to the client that started it. */
 public final class ExportService {
-    /** How long a job stays available after its kick-off. */
+    /** The lifetime of a job, counted from its kick-off. */
     static final Duration LIFETIME = Duration.ofHours(24);
 
     private static final int MAX_JOBS_PER_CLIENT = 100;
 
-    /** How long a status request waits for the job's plan before it reports that the job is in progress. */
+    /** The maximum time that a status request waits for the plan before it reports the job as in progress. */
     private static final long STATUS_WAIT_MILLIS = 5_000;
 
     private final StoreExecutor store;

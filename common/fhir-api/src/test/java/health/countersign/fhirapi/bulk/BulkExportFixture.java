@@ -61,7 +61,7 @@ abstract class BulkExportFixture extends InMemoryConsortiumTestBase {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    /** How far the servers' clock is ahead of the real time. */
+    /** The offset of the servers' clock from the real time. */
     volatile Duration clockOffset = Duration.ZERO;
 
     private final Vertx vertx = Vertx.vertx();

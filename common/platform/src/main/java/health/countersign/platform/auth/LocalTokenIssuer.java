@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * the key file must be accessible only to its owner.
  */
 public final class LocalTokenIssuer {
-    /** How long a token is valid, unless {@link #withLifetime} says otherwise. */
+    /** The default lifetime of a token. {@link #withLifetime} overrides it. */
     public static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
     /** The default scopes of patients and guardians. */
     public static final Set<String> PATIENT_SCOPES = Set.of("patient/*.read", "patient/Consent.cu");
