@@ -1,6 +1,7 @@
 // Asks the organization's service, by its public /v1 and /fhir alone.
 
 import { words as editingWords } from './editing/words.js';
+import { parseWithPrecision } from './reading/decimals.js';
 import { language, words } from './words.js';
 
 /** Requests that a service refuses while it starts are asked again so many times, a second apart. */
@@ -56,7 +57,7 @@ export class Server {
    * @param {{method?: string, body?: unknown, headers?: Record<string, string>, signal?: AbortSignal, parse?: (text: string) => any}} options
    * @returns {Promise<any>}
    */
-  async ask(path, { parse = JSON.parse, ...options } = {}) {
+  async ask(path, { parse = WITH_ENTRIES.test(path) ? parseWithPrecision : JSON.parse, ...options } = {}) {
     const response = await this.send(path, options);
     const text = await response.text().catch(() => { throw new Problem(0); });
     try {

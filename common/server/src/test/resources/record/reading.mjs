@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { parseWithPrecision } from './reading/decimals.js';
 
-const table = JSON.parse(readFileSync(process.argv[2], 'utf8'));
+const table = parseWithPrecision(readFileSync(process.argv[2], 'utf8'));
 const now = Date.parse(table.now);
 
 // The readers create their formatters when they are loaded.
@@ -35,6 +36,11 @@ for (const { name, resources, expected } of table.series) {
     assert.deepEqual(series.map(({ latest, entries }) => ({ latest: latest.resource.id, entries: entries.map((each) => each.resource.id) })), expected);
   });
 }
+
+test('keeping the precision leaves the parsed values unchanged', () => {
+  const json = '[{"value":-1.50}, { "value" : 2.0 , "a":{"value":1.0e2}}, {"value":"1.0"}, {"a":"{\\"value\\":1.0}"}, {"b\\"value":1.0}, null]';
+  assert.equal(JSON.stringify(parseWithPrecision(json)), JSON.stringify(JSON.parse(json)));
+});
 
 test('ages', () => {
   assert.deepEqual(table.ages.map(({ birthDate }) => ageAt(birthDate, now)), table.ages.map(({ expected }) => expected));

@@ -1,6 +1,7 @@
 // One formatter for each FHIR data type. Text from a record is never translated or shortened.
 
 import { language } from '../words.js';
+import { decimalPlaces } from './decimals.js';
 import { choice, distinct, extension, join, lookup, many, textOf } from './json.js';
 import { formatDate, formatDateTime } from './time.js';
 import { terms } from './words.js';
@@ -21,7 +22,15 @@ const SYSTEM_ALIASES = {
 };
 
 /** @type {Record<string, string>} */
-const UNIT_SYMBOLS = { 'mm[Hg]': 'mmHg', Cel: '°C', '[degF]': '°F', '[lb_av]': 'lb', '[in_i]': 'in', 'kg/m2': 'kg/m²' };
+const UNIT_SYMBOLS = { 1: '', Cel: '°C', '[degF]': '°F', '[lb_av]': 'lb', '[oz_av]': 'oz', '[in_i]': 'in', '[ft_i]': 'ft', '[drp]': 'drop(s)' };
+
+const SUPERSCRIPTS = '⁰¹²³⁴⁵⁶⁷⁸⁹';
+
+/** @type {Map<string, string>} */
+const formattedUnits = new Map();
+
+/** @type {Intl.NumberFormat[]} */
+const formatsByDecimalPlaces = [];
 
 /** A dose of 0.125 mg must not be rounded. */
 const NUMBERS = new Intl.NumberFormat(language, { maximumSignificantDigits: 15 });
@@ -54,6 +63,18 @@ export const codesIn = (concepts, ...systems) => many(concepts).flatMap((concept
 export const formatNumber = (value) => (typeof value === 'number' ? NUMBERS.format(value) : textOf(value));
 
 /**
+ * Formats the number of a quantity with its recorded precision.
+ *
+ * @type {(quantity: Json) => string}
+ */
+export function formatMagnitude(quantity) {
+  const places = decimalPlaces(quantity);
+  if (!places || typeof quantity.value !== 'number') return formatNumber(quantity?.value);
+  formatsByDecimalPlaces[places] ??= new Intl.NumberFormat(language, { minimumFractionDigits: places, maximumFractionDigits: places });
+  return formatsByDecimalPlaces[places].format(quantity.value);
+}
+
+/**
  * Formats an element of the type `code`, whose values FHIR itself defines.
  *
  * @type {(code: Json) => string}
@@ -77,6 +98,11 @@ export function formatConcept(concept) {
 /** @type {(concepts: Json) => string} */
 export const formatConcepts = (concepts) => distinct(many(concepts).map(formatConcept)).join(', ');
 
+/** @type {(unit: string) => string} */
+const spellUnit = (unit) => unit.replace(/[{}]/g, '').replace(/\[[iI]U\]/g, 'IU').replace(/\[(Hg|H2O|HPF|LPF|pH)\]/g, '$1')
+  .replace(/^[x×]?10[*^](\d+)/, (_, /** @type {string} */ power) => `×10${power.replace(/\d/g, (digit) => SUPERSCRIPTS[Number(digit)])}`)
+  .replace(/1\.73_?m2/, '1.73 m2').replace(/\b(c?m)2\b/g, '$1²').replace(/(^|\/)u(g|mol|L|l|m|IU|U)\b/g, '$1µ$2');
+
 /**
  * Returns the unit of a quantity as clinicians write it.
  *
@@ -84,8 +110,8 @@ export const formatConcepts = (concepts) => distinct(many(concepts).map(formatCo
  */
 export function formatUnit(quantity) {
   const unit = textOf(quantity?.unit ?? quantity?.code);
-  if (unit === '1') return '';
-  return lookup(UNIT_SYMBOLS, unit) ?? unit.replace(/[{}]/g, '').replace(/\[[iI]U\]/, 'IU').replace(/(^|\/)u(g|mol|L|l|m)\b/g, '$1µ$2');
+  if (!formattedUnits.has(unit)) formattedUnits.set(unit, lookup(UNIT_SYMBOLS, unit) ?? spellUnit(unit));
+  return formattedUnits.get(unit) ?? unit;
 }
 
 /**
@@ -97,7 +123,7 @@ export const haveSameUnit = (one, other) => (one?.code && other?.code && one.sys
 
 /** @type {(quantity: Json) => string} */
 export function formatQuantity(quantity) {
-  const value = formatNumber(quantity?.value);
+  const value = formatMagnitude(quantity);
   if (!value) return formatAbsentReason(quantity) || formatAbsentReason(quantity?._value);
   return join(' ', [textOf(quantity.comparator).replace('<=', '≤').replace('>=', '≥'), value, formatUnit(quantity)]);
 }
@@ -123,11 +149,19 @@ export function formatDuration(duration) {
 export function formatRange(range, format = formatQuantity) {
   const [low, high] = [format(range?.low), format(range?.high)];
   if (!low || !high) return (low && `≥ ${low}`) || (high && `≤ ${high}`);
-  return haveSameUnit(range.low, range.high) && !range.low.comparator ? `${formatNumber(range.low.value) || low}–${high}` : `${low} – ${high}`;
+  return haveSameUnit(range.low, range.high) && !range.low.comparator ? `${formatMagnitude(range.low) || low}–${high}` : `${low} – ${high}`;
 }
 
-/** @type {(ratio: Json) => string} */
-export const formatRatio = (ratio) => join(formatUnit(ratio?.denominator) ? ' / ' : ':', [formatQuantity(ratio?.numerator), formatQuantity(ratio?.denominator)]);
+/**
+ * Formats a titer as 1:128, and a concentration as 2 mg / 1 mL. A strength of 500 mg per 1 is just 500 mg.
+ *
+ * @type {(ratio: Json) => string}
+ */
+export function formatRatio(ratio) {
+  const [numerator, denominator] = [ratio?.numerator, ratio?.denominator].map(formatQuantity);
+  if (formatUnit(ratio?.denominator)) return join(' / ', [numerator, denominator]);
+  return formatUnit(ratio?.numerator) && ratio.denominator?.value === 1 ? numerator : join(':', [numerator, denominator]);
+}
 
 /** @type {(money: Json) => string} */
 export function formatMoney(money) {

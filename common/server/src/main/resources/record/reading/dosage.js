@@ -1,6 +1,6 @@
 // Formats the data types Dosage and Timing, and computes how long a course of medication lasts.
 
-import { formatConcept, formatConcepts, formatDuration, formatNumber, formatPeriod, formatQuantity, formatRange, formatRatio, codesIn, HL7, timeUnitOf } from './datatypes.js';
+import { formatConcept, formatConcepts, formatDuration, formatMagnitude, formatNumber, formatPeriod, formatQuantity, formatRange, formatRatio, formatUnit, codesIn, HL7, timeUnitOf } from './datatypes.js';
 import { distinct, join, lookup, many, textOf } from './json.js';
 import { DAY_MILLIS, formatDateTime } from './time.js';
 import { terms } from './words.js';
@@ -77,12 +77,18 @@ export function formatTiming(timing) {
  */
 function formatDose(quantity) {
   const text = formatQuantity(quantity);
-  return text && text === formatNumber(quantity.value) ? terms.doses(text) : text;
+  return text && text === formatMagnitude(quantity) ? terms.doses(quantity.value === 1 ? '1' : text) : text;
+}
+
+/** @type {(range: Json) => string} */
+function formatDoseRange(range) {
+  const text = formatRange(range);
+  return text && !formatUnit(range.low) && !formatUnit(range.high) ? terms.doses(text) : text;
 }
 
 /** @type {(amount: Json, hasType: boolean) => string} */
 function formatAmount(amount, hasType) {
-  const dose = formatDose(amount.doseQuantity ?? amount.dose) || formatRange(amount.doseRange);
+  const dose = formatDose(amount.doseQuantity ?? amount.dose) || formatDoseRange(amount.doseRange);
   const rate = formatQuantity(amount.rateQuantity) || formatRange(amount.rateRange) || formatRatio(amount.rateRatio);
   const type = hasType && formatConcept(amount.type);
   return join(' ', [dose, rate && (dose ? terms.atRate(rate) : rate), type && `(${type})`]);

@@ -1,6 +1,6 @@
 // Reads an Observation, and groups the results of each test into a series.
 
-import { codesIn, formatChoice, formatConcept, formatNumber, formatPeriod, formatQuantity, formatReference, haveSameUnit, HL7, LOINC, SNOMED, systemOf } from './datatypes.js';
+import { codesIn, formatChoice, formatConcept, formatMagnitude, formatPeriod, formatQuantity, formatReference, haveSameUnit, HL7, LOINC, SNOMED, systemOf } from './datatypes.js';
 import { formatReferenceRange, interpret, worst } from './interpretation.js';
 import { choice, distinct, join, many, textOf } from './json.js';
 import { clinicalDate, clinicalInstant, formatDateTime } from './time.js';
@@ -35,7 +35,7 @@ function formatOwnValue(result) {
 function formatBloodPressure(components) {
   const [systolic, diastolic] = [SYSTOLIC, DIASTOLIC].map((code) => components.find((each) => codesIn(each.code, LOINC).includes(code))?.valueQuantity);
   const isPlain = components.length === 2 && [systolic, diastolic].every((each) => typeof each?.value === 'number' && !each.comparator) && haveSameUnit(systolic, diastolic);
-  return isPlain ? `${formatNumber(systolic.value)}/${formatQuantity(diastolic)}` : '';
+  return isPlain ? `${formatMagnitude(systolic)}/${formatQuantity(diastolic)}` : '';
 }
 
 /**

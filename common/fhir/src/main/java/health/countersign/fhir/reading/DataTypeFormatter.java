@@ -26,7 +26,6 @@ import java.math.RoundingMode;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -36,9 +35,7 @@ import java.util.stream.Stream;
 final class DataTypeFormatter {
     private static final String UCUM = "http://unitsofmeasure.org";
     private static final String DATA_ABSENT_REASON = "http://hl7.org/fhir/StructureDefinition/data-absent-reason";
-    private static final Map<String, String> UNIT_SYMBOLS = Map.of(
-            "1", "", "mm[Hg]", "mmHg", "Cel", "°C", "[degF]", "°F", "[lb_av]", "lb", "[in_i]", "in", "kg/m2", "kg/m²");
-    private static final Pattern MICRO_PREFIX = Pattern.compile("(^|/)u(g|mol|L|l|m)\\b");
+
     /** A dose of 0.125 mg must not be rounded. */
     private static final MathContext SIGNIFICANT_DIGITS = new MathContext(15);
 
@@ -106,10 +103,7 @@ final class DataTypeFormatter {
 
     /** Returns the unit of a quantity as clinicians write it. */
     static String formatUnit(JsonNode quantity) {
-        String unit = text(firstPresent(quantity, "unit", "code"));
-        String plain =
-                unit.replace("{", "").replace("}", "").replace("[iU]", "IU").replace("[IU]", "IU");
-        return UNIT_SYMBOLS.getOrDefault(unit, MICRO_PREFIX.matcher(plain).replaceAll("$1µ$2"));
+        return UnitFormatter.format(text(firstPresent(quantity, "unit", "code")));
     }
 
     /** Returns whether two quantities can be compared without a conversion. */
@@ -165,8 +159,14 @@ final class DataTypeFormatter {
                 : low + " – " + high;
     }
 
+    /** Formats a titer as 1:128, and a concentration as 2 mg / 1 mL. A strength of 500 mg per 1 is just 500 mg. */
     static String formatRatio(JsonNode ratio) {
         JsonNode denominator = ratio.path("denominator");
+        if (formatUnit(denominator).isEmpty()
+                && denominator.path("value").doubleValue() == 1
+                && !formatUnit(ratio.path("numerator")).isEmpty()) {
+            return formatQuantity(ratio.path("numerator"));
+        }
         return join(
                 formatUnit(denominator).isEmpty() ? ":" : " / ",
                 formatQuantity(ratio.path("numerator")),

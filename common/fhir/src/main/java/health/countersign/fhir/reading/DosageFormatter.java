@@ -7,6 +7,7 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatNumber;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatQuantity;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRatio;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatUnit;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.isTrue;
@@ -29,6 +30,8 @@ import java.util.stream.Collectors;
 
 /** Formats every part of a Dosage, or of the dosage of a MedicationAdministration. */
 final class DosageFormatter {
+    private static final String NO_UNIT = " (unit not stated)";
+
     private DosageFormatter() {}
 
     static List<JsonNode> dosagesOf(JsonNode resource) {
@@ -85,7 +88,7 @@ final class DosageFormatter {
 
     private static String formatAmount(JsonNode amount, boolean showType) {
         String dose = firstOf(
-                formatDose(firstPresent(amount, "doseQuantity", "dose")), formatRange(amount.path("doseRange")));
+                formatDose(firstPresent(amount, "doseQuantity", "dose")), formatDoseRange(amount.path("doseRange")));
         String rate = firstOf(
                 formatQuantity(amount.path("rateQuantity")),
                 formatRange(amount.path("rateRange")),
@@ -97,9 +100,16 @@ final class DosageFormatter {
     /** Some systems send 500 mg as a bare 500, so only a 1 is read as a count. */
     private static String formatDose(JsonNode quantity) {
         String dose = formatQuantity(quantity);
-        return dose.equals(formatNumber(quantity.path("value")))
-                ? enclosed("", dose, quantity.path("value").asDouble() == 1 ? " dose" : " (unit not stated)")
-                : dose;
+        if (!dose.equals(formatNumber(quantity.path("value")))) {
+            return dose;
+        }
+        return quantity.path("value").doubleValue() == 1 ? "1 dose" : enclosed("", dose, NO_UNIT);
+    }
+
+    private static String formatDoseRange(JsonNode range) {
+        boolean lacksUnit = formatUnit(range.path("low")).isEmpty()
+                && formatUnit(range.path("high")).isEmpty();
+        return enclosed("", formatRange(range), when(lacksUnit, NO_UNIT));
     }
 
     private static String formatLimits(JsonNode dosage) {

@@ -3,8 +3,10 @@ package health.countersign.fhir.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -150,7 +152,9 @@ class ResourceReaderTest {
 
     private static JsonNode loadTable() {
         try (InputStream stream = ResourceReaderTest.class.getResourceAsStream("readings.json")) {
-            return JSON.readTree(stream);
+            return JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                    .readTree(stream);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
