@@ -1,7 +1,7 @@
 // The buttons that add or change clinical entries. The forms behind them are loaded on the first click.
 
 import { button, dialog, failure } from '../parts.js';
-import { absenceStatement, clinicalStatus, verificationStatus } from '../reading/status.js';
+import { isResolvable, isStoppable } from '../reading/status.js';
 import { mayWrite, writeTarget } from './target.js';
 import { words } from './words.js';
 
@@ -9,16 +9,12 @@ import { words } from './words.js';
 /** @typedef {import('../view.js').View} View */
 /** @typedef {'allergy' | 'problem' | 'medication' | 'vital' | 'note' | 'file'} Kind */
 
-const STOPPABLE = ['active', 'on-hold', 'intended', 'unknown'];
-
-/** @type {(entry: Entry) => boolean} */
-const isStoppable = ({ type, resource }) => ['MedicationRequest', 'MedicationStatement'].includes(type)
-  && STOPPABLE.includes(resource.status) && resource.doNotPerform !== true && !absenceStatement(resource.medicationCodeableConcept);
-
-/** @type {(entry: Entry) => boolean} */
-const isResolvable = ({ type, resource }) => type === 'Condition'
-  && clinicalStatus(resource) !== 'resolved' && !['refuted', 'entered-in-error'].includes(verificationStatus(resource))
-  && !absenceStatement(resource.code);
+/** @type {(entry: Entry, view: View) => 'stop' | 'resolve' | false} */
+function actionFor(entry, { record }) {
+  if (record.read(entry).group === 'absent') return false;
+  if (entry.type === 'Condition') return isResolvable(entry.resource) && 'resolve';
+  return ['MedicationRequest', 'MedicationStatement'].includes(entry.type) && isStoppable(entry.resource) && 'stop';
+}
 
 /**
  * @param {string} label
@@ -59,7 +55,7 @@ export function addButton(view, kind) {
  * @returns {HTMLElement[]}
  */
 export function entryActions(entry, view) {
-  const action = (isStoppable(entry) && 'stop') || (isResolvable(entry) && 'resolve');
+  const action = actionFor(entry, view);
   if (!action || !mayWrite(view, entry.card)) return [];
   /** @type {Entry[]} */
   const pending = view.record.unconfirmed;

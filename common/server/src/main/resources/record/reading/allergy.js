@@ -1,6 +1,6 @@
 // Reads an AllergyIntolerance. A statement such as "No known allergies" is not an allergy.
 
-import { codesIn, formatCode, formatConcept, formatConcepts, HL7 } from './datatypes.js';
+import { codesIn, formatCode, formatConcept, formatConcepts, HL7, realCodings } from './datatypes.js';
 import { distinct, extension, join, lookup, many, textOf } from './json.js';
 import { absenceStatement, isInactive, modifiers } from './status.js';
 import { EXPOSURE_RISK, title } from './title.js';
@@ -11,15 +11,21 @@ import { terms } from './words.js';
 /** @typedef {import('./reading.js').Findings} Findings */
 
 /** The exact texts with which systems that do not code allergies record that none is known. */
-const ABSENCE_TEXT = /^(nkd?a|no known (drug )?allerg(y|ies))$/i;
+const ABSENCE_TEXT = /^(nk[dfm]?a|n(o|il) known|no (known )?((drug|medication|food|active) )?allerg(y|ies)|keine (bekannten )?allergien?( bekannt)?)$/i;
 
 /** @type {(allergy: Json) => boolean} */
 const hasNoExposureRisk = (allergy) => codesIn(extension(extension(allergy, EXPOSURE_RISK), 'exposureRisk')?.valueCodeableConcept,
   `${HL7}allerg-intol-substance-exp-risk`).includes('no-known-reaction-risk');
 
+/**
+ * Every coding must agree, because one without a display name could be an allergen.
+ *
+ * @type {(concept: Json) => boolean}
+ */
+const isWordedAsAbsence = (concept) => [formatConcept(concept), ...realCodings(concept).map((coding) => textOf(coding.display))].every((text) => ABSENCE_TEXT.test(text.trim()));
+
 /** @type {(allergy: Json) => boolean} */
-const statesAbsence = (allergy) => Boolean(absenceStatement(allergy.code)) || hasNoExposureRisk(allergy)
-  || (!allergy.code?.coding && ABSENCE_TEXT.test(textOf(allergy.code?.text).trim()));
+const statesAbsence = (allergy) => Boolean(absenceStatement(allergy.code)) || hasNoExposureRisk(allergy) || isWordedAsAbsence(allergy.code);
 
 /** @type {(reaction: Json, allergen: string) => string} */
 function formatReaction(reaction, allergen) {

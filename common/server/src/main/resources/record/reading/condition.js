@@ -1,7 +1,7 @@
 // Reads a Condition: whether it is a current problem, and when it began and ended.
 
-import { formatConcept, formatConcepts, formatDuration, formatQuantity, formatRange, formatValue, timeUnitOf } from './datatypes.js';
-import { choice, join, textOf } from './json.js';
+import { codesIn, formatConcept, formatConcepts, formatDuration, formatQuantity, formatRange, formatValue, HL7, timeUnitOf } from './datatypes.js';
+import { choice, extension, join, textOf } from './json.js';
 import { absenceStatement, clinicalStatus, isInactive, modifiers } from './status.js';
 import { formatDate, startOf } from './time.js';
 import { terms } from './words.js';
@@ -9,6 +9,14 @@ import { terms } from './words.js';
 /** @typedef {import('./json.js').Json} Json */
 /** @typedef {import('./reading.js').Context} Context */
 /** @typedef {import('./reading.js').Findings} Findings */
+
+const GERMAN_LIFE_STAGE = 'http://fhir.de/StructureDefinition/lebensphase';
+
+/** @type {(element: Json) => string} */
+const lifeStage = (element) => formatConcept(extension(element, GERMAN_LIFE_STAGE)?.valueCodeableConcept);
+
+/** @type {(format: (text: string) => string, text: string) => string} */
+const unlessEmpty = (format, text) => text && format(text);
 
 /**
  * Formats `onset[x]` or `abatement[x]`.
@@ -19,11 +27,16 @@ import { terms } from './words.js';
 function formatBoundary(resource, name) {
   const { type, value } = choice(resource, name) ?? {};
   const phrases = terms.boundaries[name];
-  if (!type) return '';
+  const stage = join(' – ', [resource[`_${name}DateTime`], value, value?._start, value?._end, value?.low, value?.high].map(lifeStage));
+  return (type && formatTyped(type, value, phrases)) || unlessEmpty(phrases.other, stage);
+}
+
+/** @type {(type: string, value: Json, phrases: typeof terms.boundaries.onset) => string} */
+function formatTyped(type, value, phrases) {
   if (type === 'DateTime') return phrases.date(formatDate(value));
-  if (type === 'Age') return phrases.age(timeUnitOf(value) === 'a' ? formatQuantity({ ...value, unit: '' }) : formatDuration(value));
-  if (type === 'Range') return phrases.age(formatRange(value, formatDuration));
-  if (type === 'Period' && value?.start && !value.end) return phrases.date(formatDate(value.start));
+  if (type === 'Age') return unlessEmpty(phrases.age, timeUnitOf(value) === 'a' ? formatQuantity({ ...value, unit: '' }) : formatDuration(value));
+  if (type === 'Range') return unlessEmpty(phrases.age, formatRange(value, formatDuration));
+  if (type === 'Period' && !value?.end) return unlessEmpty(phrases.date, formatDate(value?.start));
   return phrases.other(type === 'Period' ? join(' – ', [formatDate(value?.start) || '…', formatDate(value?.end)]) : formatValue(type, value));
 }
 
@@ -38,6 +51,16 @@ function hasAbated(condition, now) {
     && !(startOf(textOf(abatement) || abatement.end || abatement.start) > now);
 }
 
+/**
+ * The diagnosis of one visit often has no status, and nobody ever resolves it.
+ *
+ * @type {(condition: Json) => boolean}
+ */
+function isVisitDiagnosis(condition) {
+  const categories = codesIn(condition.category, `${HL7}condition-category`);
+  return !condition.clinicalStatus && categories.includes('encounter-diagnosis') && !categories.includes('problem-list-item');
+}
+
 /** @type {(condition: Json, context: Context) => Findings} */
 export function readCondition(condition, context) {
   const isAbsence = Boolean(absenceStatement(condition.code)) && modifiers(condition).length === 0;
@@ -46,6 +69,7 @@ export function readCondition(condition, context) {
   const onset = isPast && condition.onsetDateTime ? terms.boundaries.onset.other(formatDate(condition.onsetDateTime)) : formatBoundary(condition, 'onset');
   return {
     group: (isPast && 'past') || (isAbsence ? 'absent' : 'current'),
+    labels: [isVisitDiagnosis(condition) && terms.visitDiagnosis],
     details: [
       formatConcept(condition.severity),
       formatConcepts(condition.bodySite),

@@ -12,12 +12,17 @@ export const HL7 = 'http://terminology.hl7.org/CodeSystem/';
 export const LOINC = 'http://loinc.org';
 export const SNOMED = 'http://snomed.info/sct';
 const UCUM = 'http://unitsofmeasure.org';
+const ORIGINAL_TEXT = 'http://hl7.org/fhir/StructureDefinition/originalText';
+const DUTCH_LATERALITY = 'http://nictiz.nl/fhir/StructureDefinition/ext-AnatomicalLocation.Laterality';
+const SNOMED_UNKNOWN = '261665006';
 const DATA_ABSENT_REASON = 'http://hl7.org/fhir/StructureDefinition/data-absent-reason';
 
 /** @type {Record<string, string>} */
 const SYSTEM_ALIASES = {
   'urn:oid:2.16.840.1.113883.6.1': LOINC,
   'urn:oid:2.16.840.1.113883.6.96': SNOMED,
+  'urn:oid:2.16.840.1.113883.6.90': 'http://hl7.org/fhir/sid/icd-10-cm',
+  'urn:oid:2.16.840.1.113883.12.78': `${HL7}v2-0078`,
   'urn:oid:2.16.840.1.113883.5.83': `${HL7}v3-ObservationInterpretation`,
 };
 
@@ -46,7 +51,7 @@ const currencyFormats = new Map();
 export function systemOf(coding) {
   const system = textOf(coding.system);
   if (!system.startsWith('http://hl7.org/')) return lookup(SYSTEM_ALIASES, system) ?? system;
-  return system.replace(/^http:\/\/hl7\.org\/fhir\/(v[23])\/(\w+)$/, `${HL7}$1-$2`).replace(/^http:\/\/hl7\.org\/fhir\/([a-z-]+)$/, `${HL7}$1`);
+  return system.replace(/^http:\/\/hl7\.org\/fhir\/(v[23])\/(\w+)$/, `${HL7}$1-$2`).replace(/^http:\/\/hl7\.org\/fhir\/(?:ValueSet\/)?([a-z-]+)$/, `${HL7}$1`);
 }
 
 /**
@@ -87,12 +92,37 @@ const formatAbsentReason = (element) => formatCode(extension(element, DATA_ABSEN
 /** @type {(coding: Json) => string} */
 const formatCoding = (coding) => textOf(coding?.display) || (coding && systemOf(coding).startsWith(HL7) ? formatCode(coding.code) : textOf(coding?.code));
 
+/**
+ * Returns the codings of a concept, without those that only say why it has no code.
+ *
+ * @type {(concept: Json) => Json[]}
+ */
+export const realCodings = (concept) => many(concept?.coding)
+  .filter((each) => (each.code || each.display) && each.code !== SNOMED_UNKNOWN && !/NullFlavor|data-absent-reason/.test(textOf(each.system)));
+
+/** @type {(concept: Json) => string} */
+const writtenText = (concept) => textOf(concept) || textOf(concept?.text) || textOf(extension(concept, ORIGINAL_TEXT)?.valueString);
+
+/**
+ * Returns whether a concept has a text or a code, and not only a reason why they are absent.
+ *
+ * @type {(concept: Json) => boolean}
+ */
+export const isStated = (concept) => Boolean(writtenText(concept)) || realCodings(concept).length > 0;
+
+/** @type {(concept: Json) => string} */
+function formatCodings(concept) {
+  const real = realCodings(concept);
+  const codings = real.length > 0 ? real : many(concept?.coding);
+  const named = codings.filter((each) => each.display);
+  return formatCoding(named.find((each) => each.userSelected) ?? named[0] ?? codings.find((each) => each.code));
+}
+
 /** @type {(concept: Json) => string} */
 export function formatConcept(concept) {
-  const codings = many(concept?.coding);
-  const named = codings.filter((each) => each.display);
-  return textOf(concept) || textOf(concept?.text) || formatCoding(named.find((each) => each.userSelected) ?? named[0] ?? codings.find((each) => each.code))
-    || formatAbsentReason(concept);
+  if (concept === undefined) return '';
+  const name = writtenText(concept) || formatCodings(concept) || formatAbsentReason(concept);
+  return concept?.extension ? join(', ', [name, formatConcept(extension(concept, DUTCH_LATERALITY)?.valueCodeableConcept)]) : name;
 }
 
 /** @type {(concepts: Json) => string} */

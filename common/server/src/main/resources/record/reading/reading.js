@@ -8,6 +8,7 @@ import { formatChoice, formatConcept, formatConcepts, formatPeriod } from './dat
 import { formatDosages, formatTiming } from './dosage.js';
 import { distinct, join, lookup, many, textOf } from './json.js';
 import { readMedication } from './medication.js';
+import { readUncoded } from './narrative.js';
 import { readObservation } from './observation.js';
 import { formatDeath, formatTelecom } from './patient.js';
 import { qualifiers } from './status.js';
@@ -97,7 +98,7 @@ export function read(resource, context = emptyContext()) {
     group,
     severity,
     labels: distinct([...qualifiers(resource), ...labels]),
-    details: distinct(details),
+    details: distinct([...details, ...readUncoded(resource)]),
     notes: distinct(many(resource.note).map((note) => textOf(note.text))),
   };
 }

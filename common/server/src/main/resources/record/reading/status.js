@@ -12,7 +12,7 @@ const IPS_ABSENT = 'http://hl7.org/fhir/uv/ips/CodeSystem/absent-unknown-uv-ips'
 const SNOMED_CLINICAL_STATUSES = { 55561003: 'active', 73425007: 'inactive', 413322009: 'resolved', 277022003: 'remission' };
 
 /** @type {Record<string, string>} */
-const SNOMED_VERIFICATION_STATUSES = { 410605003: 'confirmed', 410516002: 'refuted', 415684004: 'unconfirmed' };
+const SNOMED_VERIFICATION_STATUSES = { 410605003: 'confirmed', 410516002: 'refuted', 415684004: 'unconfirmed', 410590009: 'unconfirmed' };
 
 /**
  * SNOMED CT's statements that nothing is known, with their equivalents in the International Patient Summary.
@@ -34,6 +34,7 @@ const SNOMED_ABSENCES = {
 };
 
 const GERMAN_CERTAINTY = 'http://fhir.de/StructureDefinition/icd-10-gm-diagnosesicherheit';
+const GERMAN_LATERALITY = 'http://fhir.de/StructureDefinition/seitenlokalisation';
 
 /**
  * The verification statuses that correspond to the diagnostic certainties of ICD-10-GM.
@@ -52,12 +53,25 @@ const TENTATIVE_INTENTS = ['proposal', 'plan', 'option'];
 const standardCode = (concept, systems, snomed) => codesIn(concept, ...systems.map((name) => HL7 + name))[0]
   ?? codesIn(concept, SNOMED).map((code) => lookup(snomed, code)).find(Boolean) ?? codesIn(concept, '')[0] ?? textOf(concept);
 
+/**
+ * Returns the letters that qualify an ICD-10-GM or OPS code. Older systems append them to the code, as in `I26.9 A`.
+ *
+ * @type {(resource: Json, url: string) => string[]}
+ */
+const germanMarkers = (resource, url) => many(resource.code?.coding).filter((coding) => coding.extension || textOf(coding.code).includes(' ')).flatMap((coding) => {
+  const marker = extension(coding, url);
+  const suffixes = textOf(coding.system).endsWith('/icd-10-gm') ? textOf(coding.code).split(' ').slice(1) : [];
+  return [textOf(marker?.valueCoding?.code ?? many(marker?.valueCodeableConcept?.coding)[0]?.code ?? marker?.valueCode), ...suffixes];
+});
+
+/** @type {(resource: Json) => boolean} */
+const isStatusPost = (resource) => germanMarkers(resource, GERMAN_CERTAINTY).includes('Z');
+
 /** @type {(resource: Json) => string} */
 export const clinicalStatus = (resource) => standardCode(resource.clinicalStatus, ['condition-clinical', 'allergyintolerance-clinical'], SNOMED_CLINICAL_STATUSES);
 
 /** @type {(resource: Json) => string} */
-const germanCertainty = (resource) => many(resource.code?.coding)
-  .map((coding) => lookup(GERMAN_CERTAINTIES, extension(coding, GERMAN_CERTAINTY)?.valueCoding?.code)).find(Boolean) ?? '';
+const germanCertainty = (resource) => germanMarkers(resource, GERMAN_CERTAINTY).map((letter) => lookup(GERMAN_CERTAINTIES, letter)).find(Boolean) ?? '';
 
 /** @type {(resource: Json) => string} */
 export const verificationStatus = (resource) => standardCode(resource.verificationStatus, ['condition-ver-status', 'allergyintolerance-verification'], SNOMED_VERIFICATION_STATUSES)
@@ -72,7 +86,23 @@ export const isEnteredInError = (resource) => resource.status === 'entered-in-er
  *
  * @type {(resource: Json) => boolean}
  */
-export const isInactive = (resource) => ['inactive', 'remission', 'resolved'].includes(clinicalStatus(resource)) || verificationStatus(resource) === 'refuted';
+export const isInactive = (resource) => ['inactive', 'remission', 'resolved'].includes(clinicalStatus(resource)) || verificationStatus(resource) === 'refuted'
+  || (!resource.clinicalStatus && isStatusPost(resource));
+
+/**
+ * Returns whether a problem can still be resolved. An inactive problem, or one in remission, can.
+ *
+ * @type {(condition: Json) => boolean}
+ */
+export const isResolvable = (condition) => clinicalStatus(condition) !== 'resolved' && verificationStatus(condition) !== 'refuted' && !isEnteredInError(condition)
+  && (Boolean(condition.clinicalStatus) || !isStatusPost(condition));
+
+/**
+ * Returns whether a medication can still be stopped. An order not to give a drug cannot, because that would lift it.
+ *
+ * @type {(medication: Json) => boolean}
+ */
+export const isStoppable = (medication) => ['active', 'on-hold', 'intended', 'unknown'].includes(medication.status) && medication.doNotPerform !== true;
 
 /**
  * US Core records a medication that the patient takes without a prescription as a reported plan.
@@ -125,6 +155,9 @@ export const qualifiers = (resource) => distinct([
   formatStatus(textOf(resource.status)),
   formatStatus(textOf(resource.docStatus)),
   formatStatus(verificationStatus(resource), resource.verificationStatus),
+  formatStatus(germanCertainty(resource)),
+  isStatusPost(resource) && terms.statusPost,
   formatStatus(clinicalStatus(resource), resource.clinicalStatus),
+  ...germanMarkers(resource, GERMAN_LATERALITY).map((letter) => lookup(terms.sides, letter)),
   resource.isSubpotent === true && terms.subpotent,
 ]);

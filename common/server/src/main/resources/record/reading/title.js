@@ -1,6 +1,6 @@
 // Names a resource, and the resources that it refers to.
 
-import { codesIn, formatConcept, formatConcepts, formatName, formatRatio, formatReference, HL7 } from './datatypes.js';
+import { codesIn, formatConcept, formatConcepts, formatName, formatQuantity, formatRatio, formatReference, HL7, isStated } from './datatypes.js';
 import { distinct, extension, join, lookup, many, textOf } from './json.js';
 import { patientName } from './patient.js';
 import { absenceStatement } from './status.js';
@@ -23,32 +23,65 @@ export const resolve = (reference, resource, context) => (textOf(reference?.refe
   ? many(resource.contained).find((each) => `#${textOf(each.id)}` === reference.reference)
   : reference?.reference && context.resolve(reference));
 
+/** @type {(concept: Json) => boolean} */
+function isBareCode(concept) {
+  const text = formatConcept(concept);
+  return /\d/.test(text) && !concept.text && many(concept.coding).some((coding) => coding.code === text && !coding.display);
+}
+
 /**
  * Formats a concept for a title. A bare code such as 8867-4 gets the name of the resource type.
  *
  * @type {(concept: Json, resource: Json) => string}
  */
 function conceptTitle(concept, resource) {
-  const text = formatConcept(concept);
-  const isBareCode = /\d/.test(text) && !concept.text && many(concept.coding).some((coding) => coding.code === text && !coding.display);
-  return isBareCode ? `${typeName(resource)} ${text}` : text;
+  if (!isStated(concept)) return '';
+  return isBareCode(concept) ? `${typeName(resource)} ${formatConcept(concept)}` : formatConcept(concept);
 }
 
-/** @type {(medication: Json) => string} */
-function medicationTitle(medication) {
-  const ingredients = join(' + ', many(medication.ingredient)
-    .map((each) => join(' ', [formatConcept(each.itemCodeableConcept) || formatReference(each.itemReference), formatRatio(each.strength)])));
-  const name = conceptTitle(medication.code, medication);
-  // A name without a number does not state the strength.
-  const needsStrength = !/\d/.test(formatConcept(medication.code)) && many(medication.ingredient).some((each) => each.strength);
-  return name && needsStrength ? `${name} (${ingredients})` : name || ingredients;
+/**
+ * Epic gives a tablet the strength 850 mg per 850 mg, and names the product as its own ingredient.
+ *
+ * @type {(ingredient: Json, product: string, lookUp: (reference: Json) => Json) => string}
+ */
+function formatIngredient({ itemCodeableConcept, itemReference, strength }, product, lookUp) {
+  const name = formatConcept(itemCodeableConcept) || formatConcept(lookUp(itemReference)?.code) || formatReference(itemReference);
+  const amount = formatQuantity(strength?.numerator);
+  return join(' ', [name !== product && name, amount === formatQuantity(strength?.denominator) ? amount : formatRatio(strength)]);
+}
+
+/**
+ * Adds the ingredients and the form to a name that lacks the strength. The 3 of vitamin D3 is not a strength.
+ *
+ * @type {(medication: Json, holder: Json, context: Context) => string}
+ */
+function medicationTitle(medication, holder, context) {
+  const name = absenceStatement(medication.code) || conceptTitle(medication.code, medication);
+  const isNamed = Boolean(name) && !isBareCode(medication.code);
+  if (isNamed && /\b\d/.test(name)) return name;
+  const lookUp = (/** @type {Json} */ reference) => resolve(reference, medication, context) ?? resolve(reference, holder, context);
+  const hasNews = !isNamed || many(medication.ingredient).some((each) => each.strength);
+  const ingredients = hasNews ? join(' + ', many(medication.ingredient).map((each) => formatIngredient(each, name, lookUp))) : '';
+  const form = readableConcepts(medication.form);
+  const addition = join(', ', [ingredients, !name.toLowerCase().includes(form.toLowerCase()) && form]);
+  return name ? join(' ', [name, addition && `(${addition})`]) : ingredients && addition;
 }
 
 /** @type {(resource: Json, context: Context) => string} */
 function referencedMedication(resource, context) {
   const medication = resolve(resource.medicationReference, resource, context);
-  return (medication && medicationTitle(medication)) || textOf(resource.medicationReference?.display);
+  const display = textOf(resource.medicationReference?.display);
+  const name = medication ? medicationTitle(medication, resource, context) : '';
+  return name && isBareCode(medication.code) ? join(', ', [display, name]) : name || display;
 }
+
+/**
+ * Returns the concept that names a resource.
+ *
+ * @type {(resource: Json) => Json}
+ */
+export const namingConcept = (resource) => resource.medicationCodeableConcept ?? resource.vaccineCode ?? many(resource.code)[0] ?? resource.codeCodeableConcept
+  ?? resource.suppliedItem?.itemCodeableConcept ?? many(resource.item)[0]?.productOrService;
 
 /** @type {(allergy: Json) => string} */
 const allergen = (allergy) => formatConcept(extension(extension(allergy, EXPOSURE_RISK), 'substance')?.valueCodeableConcept)
@@ -86,9 +119,8 @@ const FALLBACK_TITLES = {
  * @type {(resource: Json, context: Context) => string}
  */
 export function title(resource, context) {
-  const concept = resource.medicationCodeableConcept ?? resource.vaccineCode ?? many(resource.code)[0] ?? resource.codeCodeableConcept
-    ?? resource.suppliedItem?.itemCodeableConcept ?? many(resource.item)[0]?.productOrService;
-  return absenceStatement(concept) || (resource.resourceType === 'Medication' ? medicationTitle(resource) : conceptTitle(concept, resource))
+  const concept = namingConcept(resource);
+  return absenceStatement(concept) || (resource.resourceType === 'Medication' ? medicationTitle(resource, resource, context) : conceptTitle(concept, resource))
     || referencedMedication(resource, context) || lookup(FALLBACK_TITLES, resource.resourceType)?.(resource) || textOf(resource.title)
     || textOf(resource.name) || readableConcepts(resource.type) || readableConcepts(resource.category) || typeName(resource);
 }

@@ -19,6 +19,7 @@ const en = {
   deceased: 'Deceased',
   recordedOn: phrase('recorded '),
   reason: phrase('reason: '),
+  noCodeBecause: phrase('no code: '),
 
   and: 'and',
   then: 'then',
@@ -78,6 +79,9 @@ const en = {
   openAtDeath: 'not ended before death',
 
   onsetUnknown: 'onset unknown',
+  statusPost: 'status post',
+  visitDiagnosis: 'visit diagnosis',
+  sides: /** @type {Table} */ ({ L: 'left', R: 'right', B: 'bilateral' }),
   boundaries: {
     onset: { date: phrase('since '), age: phrase('since age '), other: phrase('onset: ') },
     abatement: { date: phrase('until '), age: phrase('until age '), other: phrase('end: ') },
@@ -160,6 +164,7 @@ const de = {
   deceased: 'Verstorben',
   recordedOn: phrase('erfasst '),
   reason: phrase('Grund: '),
+  noCodeBecause: phrase('kein Code: '),
 
   and: 'und',
   then: 'danach',
@@ -218,6 +223,9 @@ const de = {
   openAtDeath: 'bis zum Tod nicht beendet',
 
   onsetUnknown: 'Beginn unbekannt',
+  statusPost: 'Zustand nach',
+  visitDiagnosis: 'Diagnose eines Besuchs',
+  sides: { L: 'links', R: 'rechts', B: 'beidseitig' },
   boundaries: {
     onset: { date: phrase('seit '), age: phrase('Alter bei Beginn: '), other: phrase('Beginn: ') },
     abatement: { date: phrase('bis '), age: phrase('Alter bei Ende: '), other: phrase('Ende: ') },

@@ -20,14 +20,17 @@ import static health.countersign.fhir.reading.Texts.when;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads an AllergyIntolerance. A statement such as "No known allergies" is not an allergy. */
 final class AllergyReader {
     private static final String EXPOSURE_RISK =
             "http://hl7.org/fhir/StructureDefinition/allergyintolerance-substanceExposureRisk";
     /** The exact texts with which systems that do not code allergies record that none is known. */
-    private static final Pattern ABSENCE_TEXT =
-            Pattern.compile("nkd?a|no known (drug )?allerg(y|ies)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern ABSENCE_TEXT = Pattern.compile(
+            "nk[dfm]?a|n(o|il) known|no (known )?((drug|medication|food|active) )?allerg(y|ies)"
+                    + "|keine (bekannten )?allergien?( bekannt)?",
+            Pattern.CASE_INSENSITIVE);
 
     private AllergyReader() {}
 
@@ -73,10 +76,15 @@ final class AllergyReader {
 
     private static boolean statesAbsence(JsonNode allergy) {
         JsonNode code = allergy.path("code");
-        return !StatusReader.absenceStatement(code).isEmpty()
-                || hasNoExposureRisk(allergy)
-                || (!has(code, "coding")
-                        && ABSENCE_TEXT.matcher(text(code, "text").strip()).matches());
+        return !StatusReader.absenceStatement(code).isEmpty() || hasNoExposureRisk(allergy) || isWordedAsAbsence(code);
+    }
+
+    /** Every coding must agree, because one without a display name could be an allergen. */
+    private static boolean isWordedAsAbsence(JsonNode concept) {
+        return Stream.concat(
+                        Stream.of(formatConcept(concept)),
+                        Codings.realCodings(concept).stream().map(coding -> text(coding, "display")))
+                .allMatch(name -> ABSENCE_TEXT.matcher(name.strip()).matches());
     }
 
     /** A recorded reaction or an unknown modifier contradicts the statement that there is no allergy. */

@@ -1,6 +1,7 @@
 package health.countersign.fhir.reading;
 
 import static health.countersign.fhir.reading.FhirJson.flatten;
+import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.texts;
@@ -19,12 +20,31 @@ final class Codings {
     static final String SNOMED = "http://snomed.info/sct";
 
     private static final Map<String, String> ALIASES = Map.of(
-            "urn:oid:2.16.840.1.113883.6.1", LOINC,
-            "urn:oid:2.16.840.1.113883.6.96", SNOMED,
-            "urn:oid:2.16.840.1.113883.5.83", HL7 + "v3-ObservationInterpretation");
-    private static final Pattern OLD_NAME = Pattern.compile("http://hl7\\.org/fhir/(v[23]/\\w+|[a-z-]+)");
+            "urn:oid:2.16.840.1.113883.6.1",
+            LOINC,
+            "urn:oid:2.16.840.1.113883.6.96",
+            SNOMED,
+            "urn:oid:2.16.840.1.113883.6.90",
+            "http://hl7.org/fhir/sid/icd-10-cm",
+            "urn:oid:2.16.840.1.113883.12.78",
+            HL7 + "v2-0078",
+            "urn:oid:2.16.840.1.113883.5.83",
+            HL7 + "v3-ObservationInterpretation");
+    private static final Pattern OLD_NAME = Pattern.compile("http://hl7\\.org/fhir/(?:ValueSet/)?(v[23]/\\w+|[a-z-]+)");
+
+    private static final Pattern NO_CODE = Pattern.compile("NullFlavor|data-absent-reason");
+    private static final String SNOMED_UNKNOWN = "261665006";
 
     private Codings() {}
+
+    /** Returns the codings of a concept, without those that only say why it has no code. */
+    static List<JsonNode> realCodings(JsonNode concept) {
+        return many(concept, "coding").stream()
+                .filter(coding -> (has(coding, "code") || has(coding, "display"))
+                        && !text(coding, "code").equals(SNOMED_UNKNOWN)
+                        && !NO_CODE.matcher(text(coding, "system")).find())
+                .toList();
+    }
 
     /** Returns the R4 name of a coding's system. Older FHIR versions and C-CDA use other names for the same systems. */
     static String systemOf(JsonNode coding) {

@@ -1,5 +1,7 @@
 package health.countersign.fhir.reading;
 
+import static health.countersign.fhir.reading.Codings.HL7;
+import static health.countersign.fhir.reading.Codings.codesIn;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatChoice;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
@@ -8,6 +10,7 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatQuantity;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
 import static health.countersign.fhir.reading.DataTypeFormatter.timeUnitOf;
 import static health.countersign.fhir.reading.FhirDate.formatDate;
+import static health.countersign.fhir.reading.FhirJson.extension;
 import static health.countersign.fhir.reading.FhirJson.flatten;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.many;
@@ -15,15 +18,19 @@ import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.firstOf;
 import static health.countersign.fhir.reading.Texts.join;
 import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.texts;
 import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.reading.FhirJson.Choice;
+import java.util.List;
 import java.util.Set;
 
 /** Reads a Condition: whether it is a current problem, and when it began and ended. */
 final class ConditionReader {
     private static final Set<String> ACTIVE_STATUSES = Set.of("active", "recurrence", "relapse");
+
+    private static final String GERMAN_LIFE_STAGE = "http://fhir.de/StructureDefinition/lebensphase";
 
     private ConditionReader() {}
 
@@ -36,16 +43,43 @@ final class ConditionReader {
         String onsetDate = formatDate(text(condition, "onsetDateTime"));
         return Findings.of(
                 group,
-                "",
+                when(isVisitDiagnosis(condition), "visit diagnosis"),
                 formatConcept(condition.path("severity")),
                 formatConcepts(condition.path("bodySite")),
                 formatConcepts(flatten(many(condition, "stage"), "summary")),
                 firstOf(
                         when(group == Group.PAST, prefixed("onset: ", onsetDate)),
                         formatBoundary(condition, "onset", context),
+                        prefixed("onset: ", lifeStage(condition, "onset")),
                         when(group == Group.CURRENT, "onset unknown")),
-                formatBoundary(condition, "abatement", context),
+                firstOf(
+                        formatBoundary(condition, "abatement", context),
+                        prefixed("end: ", lifeStage(condition, "abatement"))),
                 when(onsetDate.isEmpty(), prefixed("recorded ", formatDate(text(condition, "recordedDate")))));
+    }
+
+    /** The diagnosis of one visit often has no status, and nobody ever resolves it. */
+    private static boolean isVisitDiagnosis(JsonNode condition) {
+        List<String> categories = codesIn(condition.path("category"), HL7 + "condition-category");
+        return !has(condition, "clinicalStatus")
+                && categories.contains("encounter-diagnosis")
+                && !categories.contains("problem-list-item");
+    }
+
+    private static String lifeStage(JsonNode condition, String name) {
+        JsonNode value = Choice.of(condition, name).value();
+        List<JsonNode> holders = List.of(
+                condition.path("_" + name + "DateTime"),
+                value,
+                value.path("_start"),
+                value.path("_end"),
+                value.path("low"),
+                value.path("high"));
+        return join(
+                " – ",
+                texts(
+                        holders,
+                        each -> formatConcept(extension(each, GERMAN_LIFE_STAGE).path("valueCodeableConcept"))));
     }
 
     /** An explicit active status overrides an abatement, because hiding a problem does more harm than showing it. */

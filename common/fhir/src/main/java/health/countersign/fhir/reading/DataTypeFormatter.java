@@ -34,6 +34,9 @@ import java.util.stream.Stream;
 /** One formatter for each FHIR data type. Text from a record is never translated or shortened. */
 final class DataTypeFormatter {
     private static final String UCUM = "http://unitsofmeasure.org";
+    private static final String ORIGINAL_TEXT = "http://hl7.org/fhir/StructureDefinition/originalText";
+    private static final String DUTCH_LATERALITY =
+            "http://nictiz.nl/fhir/StructureDefinition/ext-AnatomicalLocation.Laterality";
     private static final String DATA_ABSENT_REASON = "http://hl7.org/fhir/StructureDefinition/data-absent-reason";
 
     /** A dose of 0.125 mg must not be rounded. */
@@ -82,11 +85,30 @@ final class DataTypeFormatter {
         return firstOf(text(coding, "display"), systemOf(coding).startsWith(HL7) ? formatCode(code) : code);
     }
 
+    private static String writtenText(JsonNode concept) {
+        return firstOf(text(concept), text(concept, "text"), text(extension(concept, ORIGINAL_TEXT), "valueString"));
+    }
+
+    /** Returns whether a concept has a text or a code, and not only a reason why they are absent. */
+    static boolean isStated(JsonNode concept) {
+        return !writtenText(concept).isEmpty() || !Codings.realCodings(concept).isEmpty();
+    }
+
     static String formatConcept(JsonNode concept) {
-        List<JsonNode> codings = many(concept, "coding");
+        if (concept.isMissingNode()) {
+            return "";
+        }
+        return join(
+                ", ",
+                nameOf(concept),
+                formatConcept(extension(concept, DUTCH_LATERALITY).path("valueCodeableConcept")));
+    }
+
+    private static String nameOf(JsonNode concept) {
+        List<JsonNode> real = Codings.realCodings(concept);
+        List<JsonNode> codings = real.isEmpty() ? many(concept, "coding") : real;
         return firstOf(
-                text(concept),
-                text(concept, "text"),
+                writtenText(concept),
                 firstOf(texts(codings, each -> when(isTrue(each, "userSelected"), text(each, "display")))),
                 firstOf(texts(codings, each -> text(each, "display"))),
                 firstOf(texts(codings, DataTypeFormatter::formatCoding)),

@@ -51,7 +51,7 @@ public final class ResourceReader {
                 findings.group(),
                 findings.severity(),
                 concat(StatusReader.qualifiers(resource), findings.labels()),
-                findings.details(),
+                concat(findings.details(), NarrativeReader.readUncoded(resource)),
                 texts(many(resource, "note"), note -> text(note, "text")));
     }
 

@@ -6,6 +6,7 @@ import static health.countersign.fhir.reading.Codings.codesIn;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatCode;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
 import static health.countersign.fhir.reading.FhirJson.extension;
+import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.isTrue;
 import static health.countersign.fhir.reading.FhirJson.many;
@@ -21,14 +22,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads the elements that change the meaning of a resource: statuses, negations and modifier extensions. */
 final class StatusReader {
     private static final String IPS_ABSENT = "http://hl7.org/fhir/uv/ips/CodeSystem/absent-unknown-uv-ips";
     private static final Map<String, String> SNOMED_CLINICAL_STATUSES =
             Map.of("55561003", "active", "73425007", "inactive", "413322009", "resolved", "277022003", "remission");
-    private static final Map<String, String> SNOMED_VERIFICATION_STATUSES =
-            Map.of("410605003", "confirmed", "410516002", "refuted", "415684004", "unconfirmed");
+    private static final Map<String, String> SNOMED_VERIFICATION_STATUSES = Map.of(
+            "410605003", "confirmed", "410516002", "refuted", "415684004", "unconfirmed", "410590009", "unconfirmed");
     /** SNOMED CT's statements that nothing is known, with their equivalents in the International Patient Summary. */
     private static final Map<String, String> SNOMED_ABSENCES = Map.ofEntries(
             Map.entry("716186003", "no-known-allergies"),
@@ -44,6 +46,7 @@ final class StatusReader {
             Map.entry("787481004", "no-known-medications"));
 
     private static final String GERMAN_CERTAINTY = "http://fhir.de/StructureDefinition/icd-10-gm-diagnosesicherheit";
+    private static final String GERMAN_LATERALITY = "http://fhir.de/StructureDefinition/seitenlokalisation";
     /** The verification statuses that correspond to the diagnostic certainties of ICD-10-GM. */
     private static final Map<String, String> GERMAN_CERTAINTIES = Map.of("A", "refuted", "V", "provisional");
     /** Statuses that a reader assumes. Every other status is shown. */
@@ -70,12 +73,29 @@ final class StatusReader {
                 SNOMED_VERIFICATION_STATUSES,
                 HL7 + "condition-ver-status",
                 HL7 + "allergyintolerance-verification");
-        return firstOf(
-                stated,
-                firstOf(texts(
-                        many(resource, "code", "coding"),
-                        coding -> GERMAN_CERTAINTIES.getOrDefault(
-                                text(extension(coding, GERMAN_CERTAINTY), "valueCoding", "code"), ""))));
+        return firstOf(stated, germanCertainty(resource));
+    }
+
+    private static String germanCertainty(JsonNode resource) {
+        return firstOf(texts(
+                germanMarkers(resource, GERMAN_CERTAINTY), letter -> GERMAN_CERTAINTIES.getOrDefault(letter, "")));
+    }
+
+    private static boolean isStatusPost(JsonNode resource) {
+        return germanMarkers(resource, GERMAN_CERTAINTY).contains("Z");
+    }
+
+    /** Returns the letters that qualify an ICD-10-GM or OPS code. Older systems append them, as in "I26.9 A". */
+    private static List<String> germanMarkers(JsonNode resource, String url) {
+        List<String> letters = new ArrayList<>();
+        for (JsonNode coding : many(resource, "code", "coding")) {
+            letters.add(text(firstPresent(
+                    extension(coding, url), "valueCoding/code", "valueCodeableConcept/coding/0/code", "valueCode")));
+            if (text(coding, "system").endsWith("/icd-10-gm")) {
+                Stream.of(text(coding, "code").split(" ", -1)).skip(1).forEach(letters::add);
+            }
+        }
+        return letters;
     }
 
     private static String standardCode(JsonNode concept, Map<String, String> snomed, String... systems) {
@@ -89,7 +109,8 @@ final class StatusReader {
     /** Returns whether a problem or an allergy is over or was ruled out. */
     static boolean isInactive(JsonNode resource) {
         return INACTIVE_STATUSES.contains(clinicalStatus(resource))
-                || verificationStatus(resource).equals("refuted");
+                || verificationStatus(resource).equals("refuted")
+                || (!has(resource, "clinicalStatus") && isStatusPost(resource));
     }
 
     static boolean isTentative(JsonNode resource) {
@@ -135,7 +156,10 @@ final class StatusReader {
         labels.add(formatStatus(text(resource, "status"), ""));
         labels.add(formatStatus(text(resource, "docStatus"), ""));
         labels.add(formatStatus(verificationStatus(resource), formatConcept(resource.path("verificationStatus"))));
+        labels.add(formatStatus(germanCertainty(resource), ""));
+        labels.add(when(isStatusPost(resource), "status post"));
         labels.add(formatStatus(clinicalStatus(resource), formatConcept(resource.path("clinicalStatus"))));
+        labels.addAll(texts(germanMarkers(resource, GERMAN_LATERALITY), Terms.SIDES::find));
         labels.add(when(isTrue(resource, "isSubpotent"), "subpotent dose"));
         return labels;
     }

@@ -16,6 +16,7 @@ enum Terms {
     EVENTS("when"),
     ABBREVIATIONS("abbreviations"),
     INTENTS("intents"),
+    SIDES("sides"),
     ABSENCES("absences"),
     CRITICALITIES("criticalities"),
     INTERPRETATIONS("interpretations"),

@@ -5,8 +5,6 @@ import static health.countersign.fhir.reading.Codings.codesIn;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatName;
-import static health.countersign.fhir.reading.DataTypeFormatter.formatRatio;
-import static health.countersign.fhir.reading.DataTypeFormatter.formatReference;
 import static health.countersign.fhir.reading.FhirJson.first;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.flatten;
@@ -14,7 +12,6 @@ import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.distinct;
-import static health.countersign.fhir.reading.Texts.enclosed;
 import static health.countersign.fhir.reading.Texts.firstOf;
 import static health.countersign.fhir.reading.Texts.join;
 import static health.countersign.fhir.reading.Texts.texts;
@@ -42,9 +39,9 @@ final class TitleReader {
                         .replaceAll(letter -> " " + letter.group().toLowerCase(Locale.ROOT)));
     }
 
-    /** Returns the name of a resource, or the name of its type if it has none. */
-    static String title(JsonNode resource, ReadingContext context) {
-        JsonNode concept = firstPresent(
+    /** Returns the concept that names a resource. */
+    static JsonNode namingConcept(JsonNode resource) {
+        return firstPresent(
                 resource,
                 "medicationCodeableConcept",
                 "vaccineCode",
@@ -54,16 +51,17 @@ final class TitleReader {
                 "suppliedItem/itemCodeableConcept",
                 "item/0/productOrService",
                 "item/productOrService");
-        JsonNode medication = resource.path("medicationReference");
+    }
+
+    /** Returns the name of a resource, or the name of its type if it has none. */
+    static String title(JsonNode resource, ReadingContext context) {
+        JsonNode concept = namingConcept(resource);
         return firstOf(
                 StatusReader.absenceStatement(concept),
                 text(resource, "resourceType").equals("Medication")
-                        ? medicationTitle(resource)
+                        ? MedicationTitleReader.title(resource, resource, context)
                         : conceptTitle(concept, resource),
-                resolve(medication, resource, context)
-                        .map(TitleReader::medicationTitle)
-                        .orElse(""),
-                text(medication, "display"),
+                MedicationTitleReader.referencedTitle(resource, context),
                 fallbackTitle(resource),
                 text(resource, "title"),
                 text(resource, "name"),
@@ -85,7 +83,7 @@ final class TitleReader {
     }
 
     /** Returns the resource that a reference points to, either inside the referring resource or on its card. */
-    private static Optional<JsonNode> resolve(JsonNode reference, JsonNode resource, ReadingContext context) {
+    static Optional<JsonNode> resolve(JsonNode reference, JsonNode resource, ReadingContext context) {
         String target = text(reference, "reference");
         if (target.startsWith("#")) {
             return many(resource, "contained").stream()
@@ -96,29 +94,18 @@ final class TitleReader {
     }
 
     /** Formats a concept for a title. A bare code such as 8867-4 gets the name of the resource type. */
-    private static String conceptTitle(JsonNode concept, JsonNode resource) {
-        String name = formatConcept(concept);
-        boolean isBareCode = DIGIT.matcher(name).find() && has(concept, "coding") && !isReadable(concept);
-        return isBareCode ? typeName(resource) + " " + name : name;
+    static String conceptTitle(JsonNode concept, JsonNode resource) {
+        return when(
+                DataTypeFormatter.isStated(concept),
+                when(isBareCode(concept), typeName(resource) + " ") + formatConcept(concept));
     }
 
-    private static String medicationTitle(JsonNode medication) {
-        List<JsonNode> ingredients = many(medication, "ingredient");
-        String composition = join(
-                " + ",
-                texts(
-                        ingredients,
-                        each -> join(
-                                " ",
-                                firstOf(
-                                        formatConcept(each.path("itemCodeableConcept")),
-                                        formatReference(each.path("itemReference"))),
-                                formatRatio(each.path("strength")))));
-        String name = conceptTitle(medication.path("code"), medication);
-        // A name without a number does not state the strength.
-        boolean needsStrength =
-                !DIGIT.matcher(name).find() && ingredients.stream().anyMatch(each -> has(each, "strength"));
-        return name.isEmpty() ? composition : name + when(needsStrength, enclosed(" (", composition, ")"));
+    static boolean isBareCode(JsonNode concept) {
+        String name = formatConcept(concept);
+        return DIGIT.matcher(name).find()
+                && !has(concept, "text")
+                && many(concept, "coding").stream()
+                        .anyMatch(coding -> text(coding, "code").equals(name) && !has(coding, "display"));
     }
 
     private static String fallbackTitle(JsonNode resource) {
@@ -158,7 +145,7 @@ final class TitleReader {
                         Terms.DIRECTIVES.find("acd")));
     }
 
-    private static String readableConcepts(JsonNode concepts) {
+    static String readableConcepts(JsonNode concepts) {
         return formatConcepts(
                 many(concepts).stream().filter(TitleReader::isReadable).toList());
     }
