@@ -5,16 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.fhirapi.plan.BundleRequest;
+import health.countersign.member.InMemoryConsortium;
+import health.countersign.member.access.PrivacyNotice;
+import health.countersign.member.erasure.ErasureFixture;
+import health.countersign.member.restriction.RestrictionFixtures;
+import health.countersign.member.submit.CardHandoverRequestParser;
+import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.store.content.Content;
+import health.countersign.store.entry.FhirIdAndSearchIndex;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,9 +39,13 @@ import org.junit.jupiter.api.io.TempDir;
 class PatientSummaryTest {
     private static final String A = "hospital-a";
     private static final String B = "hospital-b";
+    private static final String CLINIC = "clinic";
     private static final String PATIENT = "5d0f6f0e-7b53-4c0a-9c58-1f2f7f1d0a01";
     private static final String SUMMARY = "Patient/" + PATIENT + "/$summary";
+    private static final String RIVERA = "'name':[{'family':'Rivera','given':['Ana']}],'birthDate':'1980-02-03'";
     private static final String PENICILLIN = "'code':{'text':'Penicillin'}";
+    private static final String WARFARIN =
+            "'status':'active','intent':'order','medicationCodeableConcept':{'text':'Warfarin'}";
 
     @AutoClose
     private BundleTestDriver server;
@@ -35,7 +54,7 @@ class PatientSummaryTest {
     void register(@TempDir Path directory) throws Exception {
         server = new BundleTestDriver(directory);
         server.consortium().amend(members -> members);
-        write(A, "Patient", PATIENT, "'identifier':[{'system':'urn:mrn','value':'7'}],'name':[{'family':'Rivera'}]");
+        write(A, "Patient", PATIENT, "'identifier':[{'system':'urn:mrn','value':'7'}]," + RIVERA);
     }
 
     @Test
@@ -161,6 +180,144 @@ class PatientSummaryTest {
                         SUMMARY + "?restricted=no")
                 .forEach(url -> assertFails(staff(B), url, 400));
         assertFails(staff("insurer"), SUMMARY, 403);
+    }
+
+    @Test
+    void aDeathOnALinkedCardEndsTheMedications() {
+        write(A, "MedicationRequest", "m", WARFARIN);
+        linkCard(RIVERA + ",'deceasedDateTime':'2026-02-01'");
+
+        JsonNode summary = get(staff(B), SUMMARY);
+
+        assertThat(summary.at("/entry/0/resource/text/div").asText()).contains("Deceased");
+        assertThat(summary.toString()).doesNotContain("Warfarin");
+    }
+
+    @Test
+    void aDeathOnAContradictoryLinkedCardDoesNotApply() throws IOException {
+        write(A, "MedicationRequest", "m", WARFARIN);
+        linkCard("'name':[{'family':'Quist','given':['Olaf']}],'birthDate':'1931-11-25','deceasedBoolean':true");
+        // Only a link from before link reviews were introduced joins contradictory cards.
+        String migration =
+                IOUtils.resourceToString("/health/countersign/store/migration/view/V25__link_review.sql", UTF_8);
+        server.consortium()
+                .member(B)
+                .run(session -> migration
+                        .lines()
+                        .filter(line -> line.startsWith("INSERT"))
+                        .forEach(session::update));
+
+        assertThat(get(staff(B), SUMMARY).toString())
+                .contains("Warfarin", "conflicting patient details")
+                .doesNotContain("Deceased");
+    }
+
+    @Test
+    void anErasedSectionIsReportedAndAnErasedCardHasNoSummary() {
+        write(A, "AllergyIntolerance", "a", PENICILLIN);
+        CardId card = card();
+
+        ErasureFixture.erase(server.consortium(), card, Section.MEDICAL);
+        write(A, "MedicationRequest", "m", WARFARIN);
+
+        JsonNode summary = get(staff(B), SUMMARY);
+        assertThat(summary.toString()).contains("Warfarin").doesNotContain("Penicillin");
+        assertThat(narrative(summary, 1)).contains("have been erased");
+        assertSelfContained(summary);
+
+        ErasureFixture.erase(server.consortium(), card, Section.IDENTITY);
+
+        assertFails(staff(B), SUMMARY, 404);
+        assertFails(staff(B), "Patient/$summary?identifier=urn:mrn|7", 404);
+    }
+
+    @Test
+    void anExcludedOrganizationGetsOnlyItsOwnEntriesAndIsToldSo() {
+        write(A, "AllergyIntolerance", "a", PENICILLIN);
+        write(B, "Condition", "c", "'code':{'text':'Asthma'}");
+        handOver(A, B, CLINIC);
+
+        writeConsent(RestrictionFixtures.exclusion("active", B));
+
+        JsonNode summary = get(staff(B), SUMMARY);
+        assertThat(summary.toString()).contains("Asthma").doesNotContain("Penicillin");
+        assertThat(narrative(summary, 1)).contains(PrivacyNotice.EXCLUDED.message());
+        assertSelfContained(summary);
+    }
+
+    @Test
+    void aReaderByConsentGetsNoRestrictedEntries() {
+        handOver(A, B);
+        writeConsent(InMemoryConsortium.consent("active", CLINIC));
+        write(A, "AllergyIntolerance", "a", PENICILLIN);
+        write(A, "Condition", "c", "'meta':{'security':[{'code':'R'}]},'code':{'text':'Depression'}");
+
+        assertThat(get(staff(CLINIC), SUMMARY).toString())
+                .contains("Penicillin", "has restricted entries")
+                .doesNotContain("Depression");
+    }
+
+    @Test
+    void aFormerPartyIsToldThatNewerEntriesAreMissing() {
+        write(B, "AllergyIntolerance", "a", PENICILLIN);
+        handOver(A, CLINIC);
+        write(A, "MedicationRequest", "m", WARFARIN);
+
+        JsonNode former = get(staff(B), SUMMARY);
+
+        assertThat(former.toString()).contains("Penicillin").doesNotContain("Warfarin");
+        assertThat(narrative(former, 2)).contains("no longer a party");
+        assertThat(get(staff(CLINIC), SUMMARY).toString()).contains("Penicillin", "Warfarin");
+    }
+
+    @Test
+    void importingASummaryAgainListsNothingTwice() {
+        write(A, "AllergyIntolerance", "a", PENICILLIN);
+        write(A, "MedicationRequest", "m", WARFARIN);
+
+        for (String importer : List.of(A, B, B)) {
+            byte[] document = FhirJsonCodec.bytes(get(staff(A), SUMMARY));
+            List<String> results = server.send(BundleRequest.read(server.sender(importer), document));
+            assertThat(results).noneMatch(result -> result.matches("(refused|4|5).*"));
+        }
+
+        JsonNode summary = get(staff(B), SUMMARY);
+        assertThat(narrative(summary, 1)).containsOnlyOnce("Penicillin");
+        assertThat(narrative(summary, 2)).containsOnlyOnce("Warfarin");
+        assertSelfContained(summary);
+    }
+
+    private CardId card() {
+        return server.card(A, "Patient", PATIENT);
+    }
+
+    /** Opens a second card with the given demographics, and links it to the patient's card. */
+    private void linkCard(String demographics) {
+        InMemoryConsortium consortium = server.consortium();
+        CardId other =
+                consortium.openCard(A, InMemoryConsortium.entry("Patient", "p1", demographics.replace('\'', '"')));
+        String link = """
+                "link":[{"other":{"reference":"Patient/%s"},"type":"seealso"},
+                {"other":{"reference":"Patient/%s"},"type":"seealso"}]""";
+        String forward = link.formatted(PATIENT, FhirIdAndSearchIndex.globalId(other, "Patient", "p1"));
+        String back = link.formatted("p1", FhirIdAndSearchIndex.globalId(card(), "Patient", PATIENT));
+        consortium.write(A, InMemoryConsortium.change(card(), InMemoryConsortium.entry("Patient", "to", forward)));
+        consortium.write(A, InMemoryConsortium.change(other, InMemoryConsortium.entry("Patient", "from", back)));
+    }
+
+    /** Writes a Consent of the shared fixtures, which name the patient {@code Patient/p1}. */
+    private void writeConsent(Content.Entry consent) {
+        String body = new String(consent.body().array(), UTF_8).replace("Patient/p1", "Patient/" + PATIENT);
+        Content.Entry entry = new Content.Entry(consent.type(), consent.id(), Bytes.of(body.getBytes(UTF_8)));
+        assertThat(server.write(A, InMemoryConsortium.change(card(), entry))).isEqualTo("written");
+    }
+
+    private void handOver(String... parties) {
+        Handover handover = new Handover(
+                Stream.of(parties).sorted().map(OrganizationId::new).toList(), true);
+        Submission change = CardHandoverRequestParser.submission(
+                server.consortium().member(A).self(), card(), "", handover);
+        assertThat(server.write(A, change)).isEqualTo("written");
     }
 
     private static void assertSelfContained(JsonNode summary) {

@@ -17,6 +17,7 @@ import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.fhirapi.search.SearchWarning;
+import health.countersign.member.link.IdentityWarning;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -54,10 +55,11 @@ final class SummaryBundleBuilder {
     }
 
     FhirReader.Page build() {
-        CurrentResourceVersion patient = patient();
-        ReadingContext context = ReadingContext.of(Clock.fixed(now, ZoneOffset.UTC))
-                .withPatient(record.resources().tree(patient));
         List<SearchWarning> warnings = record.warnings(SummarySection.allSourceTypes());
+        List<CurrentResourceVersion> patients = patients(warnings);
+        CurrentResourceVersion patient = mostComplete(patients);
+        ReadingContext context =
+                ReadingContext.of(Clock.fixed(now, ZoneOffset.UTC)).withPatient(subject(patient, patients));
         List<SectionContent> sections = new SummarySectionSelector(record, this::isAllowed, context).select();
         SummaryEntrySet entries = new SummaryEntrySet(record, patient, this::isAllowed);
         sections.forEach(section -> section.entries().forEach(entries::add));
@@ -69,7 +71,7 @@ final class SummaryBundleBuilder {
                 now,
                 SummaryEntrySet.nameOf(patient),
                 addMember(record.access().caller().organization()),
-                remarks(context, warnings));
+                remarks(context, patients, warnings));
         composition.confidentiality(confidentiality(signed));
         sections.forEach(composition::add);
 
@@ -88,9 +90,36 @@ final class SummaryBundleBuilder {
         return new FhirReader.Page(bundle, record.cards(), "$summary", warnings);
     }
 
-    /** Returns the Patient that best describes the person. A linked card can have a Patient with only a link. */
-    private CurrentResourceVersion patient() {
+    /**
+     * Returns the Patients that describe the person. Linked cards that contradict each other may belong to different
+     * people, so only the requested card applies then.
+     */
+    private List<CurrentResourceVersion> patients(List<SearchWarning> warnings) {
+        boolean isOnePerson = warnings.stream()
+                .noneMatch(warning -> warning.code().equals(IdentityWarning.LINK_CONTRADICTORY.code()));
         return record.find("Patient").stream()
+                .filter(each -> isOnePerson || each.card().equals(record.requestedCard()))
+                .toList();
+    }
+
+    /** Returns the Patient against which the entries are read, with a death from any of the person's cards. */
+    private JsonNode subject(CurrentResourceVersion patient, List<CurrentResourceVersion> patients) {
+        ObjectNode subject = record.resources().tree(patient).deepCopy();
+        for (CurrentResourceVersion each : patients) {
+            JsonNode other = record.resources().tree(each);
+            if (other.path("deceasedBoolean").booleanValue()) {
+                subject.put("deceasedBoolean", true);
+            }
+            if (other.hasNonNull("deceasedDateTime")) {
+                subject.set("deceasedDateTime", other.get("deceasedDateTime"));
+            }
+        }
+        return subject;
+    }
+
+    /** Returns the Patient that best describes the person. A linked card can have a Patient with only a link. */
+    private CurrentResourceVersion mostComplete(List<CurrentResourceVersion> patients) {
+        return patients.stream()
                 .min(Comparator.comparing((CurrentResourceVersion each) ->
                                 !record.resources().tree(each).has("name"))
                         .thenComparing(each -> !each.card().equals(record.requestedCard()))
@@ -121,12 +150,12 @@ final class SummaryBundleBuilder {
                 .orElse("N");
     }
 
-    private List<String> remarks(ReadingContext context, List<SearchWarning> warnings) {
+    private List<String> remarks(
+            ReadingContext context, List<CurrentResourceVersion> patients, List<SearchWarning> warnings) {
         PatientFacts facts = new PatientFacts(context.patient(), context);
         List<String> remarks = new ArrayList<>();
         remarks.add(facts.name() + (facts.birthDate().isEmpty() ? "" : ", born " + facts.birthDate()));
-        record.find("Patient")
-                .forEach(each -> remarks.add(new PatientFacts(record.resources().tree(each), context).death()));
+        patients.forEach(each -> remarks.add(new PatientFacts(record.resources().tree(each), context).death()));
         warnings.forEach(warning -> remarks.add(warning.text()));
         remarks.add("The server of " + record.nameOf(record.access().caller().organization())
                 + " assembled this summary from the shared record. No clinician has reviewed the selection.");

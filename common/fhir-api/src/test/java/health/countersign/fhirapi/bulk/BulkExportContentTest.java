@@ -3,13 +3,17 @@ package health.countersign.fhirapi.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.erasure.ErasureFixture;
 import health.countersign.member.restriction.RestrictionFixtures;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.platform.auth.Caller;
 import health.countersign.processes.Eventually;
 import health.countersign.store.ChangeContentEraser;
@@ -77,6 +81,38 @@ class BulkExportContentTest extends BulkExportFixture {
         assertThat(client(CLINIC).get("Observation").body()).contains("sodium");
         assertThat(export.manifest().path("output")).isEmpty();
         assertThat(export.warnings()).contains("treatment-only");
+    }
+
+    @Test
+    void omitsErasedDataEvenFromAnExportThatStartedEarlier() {
+        CardId card = open("p1");
+        write(A, card, observation("sodium", "p1", "laboratory"));
+        Export earlier = client(B).export("$export");
+
+        ErasureFixture.erase(consortium, card, Section.MEDICAL);
+
+        assertThat(earlier.labels()).containsExactly("p1");
+        assertThat(client(B).export("$export").warnings()).contains("erased");
+
+        ErasureFixture.erase(consortium, card, Section.IDENTITY);
+
+        assertThat(earlier.labels()).isEmpty();
+        assertThat(client(B).export("$export").labels()).isEmpty();
+    }
+
+    @Test
+    void aFormerPartyExportsNothingNewerThanTheHandoverAndIsToldSo() {
+        CardId card = open("p1", A, B);
+        write(A, card, observation("before", "p1", "exam"));
+        Handover handover = new Handover(List.of(new OrganizationId(CLINIC), new OrganizationId(A)), true);
+        consortium.write(A, CardHandoverRequestParser.submission(hospital.self(), card, "", handover));
+        write(A, card, observation("after", "p1", "exam"));
+
+        Export former = client(B).export("$export?_type=Observation");
+
+        assertThat(former.labels()).containsExactly("before");
+        assertThat(former.warnings()).contains("no-longer-party");
+        assertThat(client(CLINIC).export("$export?_type=Observation").labels()).contains("after");
     }
 
     @Test
