@@ -1,8 +1,5 @@
 // Turns the text of the patient search box into FHIR search parameters.
 
-/** The most words that one part of a name may have and still be found, as in "van der Berg". */
-const MAX_WORDS_IN_NAME = 5;
-
 /** @typedef {[string, string][]} Parameters */
 
 /**
@@ -34,23 +31,16 @@ export const invalidDate = (text) => wordsOf(text).find((word) => /[./]/.test(wo
 const isDate = (/** @type {string} */ word) => Boolean(date(word)) && exists(date(word));
 
 /**
- * Returns one `name` parameter for each word. FHIR matches the start of a whole name part, so the "Berg" of "van der Berg"
- * matches only together with the words before it. Each parameter therefore lists those phrases as alternatives, with
- * spaces, hyphens and both kinds of apostrophe.
+ * Returns one `name:text` parameter for each word. This modifier matches the start of any word of a name, so "Jones"
+ * finds Smith-Jones. Both kinds of apostrophe are listed as alternatives.
  *
  * @param {string} text
  * @returns {Parameters}
  */
 function nameParameters(text) {
-  const found = [...text.matchAll(/[^\s,-]+/g)];
-  return found.map((last, index) => {
-    const run = found.slice(Math.max(0, index + 1 - MAX_WORDS_IN_NAME), index + 1);
-    const phrases = run.flatMap((first, start) => {
-      const parts = run.slice(start).map(([word]) => word);
-      return [parts.join(' '), parts.join('-'), text.slice(first.index, last.index + last[0].length)];
-    }).reverse();
-    const spellings = phrases.flatMap((phrase) => ["'", '’'].map((apostrophe) => phrase.replace(/['’‘´`]/g, apostrophe)));
-    return ['name', [...new Set(spellings)].map((each) => each.replace(/[\\,|$]/g, '\\$&')).join(',')];
+  return text.split(/[\s,\p{Pd}]+/u).filter(Boolean).map((word) => {
+    const spellings = ["'", '’'].map((apostrophe) => word.replace(/['’‘´`]/g, apostrophe));
+    return ['name:text', [...new Set(spellings)].map((each) => each.replace(/[\\|$]/g, '\\$&')).join(',')];
   });
 }
 

@@ -63,7 +63,7 @@ test('a date is found however it is written, and a day is the same everywhere', 
 });
 
 test('a text with a number can be a name or a number', () => {
-  assert.deepEqual(searches('Anna Miller 3.2.1980'), [[['name', 'Anna'], ['name', 'Miller,Anna Miller,Anna-Miller'], ['birthdate', '1980-02-03']]]);
+  assert.deepEqual(searches('Anna Miller 3.2.1980'), [[['name:text', 'Anna'], ['name:text', 'Miller'], ['birthdate', '1980-02-03']]]);
   assert.equal(searches('Miller 1980').length, 1);
   assert.deepEqual(searches('MRN 7')[1], [['identifier', 'MRN 7']]);
   assert.deepEqual(searches('2024-17').at(-1), [['identifier', '2024-17']]);

@@ -199,6 +199,10 @@ class RecordFrameIT extends MemberApiTestBase {
         }
         record.search("van der Berg, Jr., Anne Lotte");
         assertThat(found).containsText("van der Berg");
+        record.search("Okoro");
+        assertThat(found).hasText("Seán O’Brien-Okoro");
+        record.search("Berg, Lotte");
+        assertThat(found).containsText("van der Berg");
         record.search("Baxter, Lotte");
         assertThat(page.locator("main")).containsText("No patients found.");
         record.search("Baxter 31.2.1980");

@@ -19,7 +19,7 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
         implements SearchParameterFilter {
     private static final String MISSING = "missing";
     private static final Map<SearchParamType, Set<String>> MODIFIERS =
-            Map.of(SearchParamType.TOKEN, Set.of("not"), SearchParamType.STRING, Set.of("exact", "contains"));
+            Map.of(SearchParamType.TOKEN, Set.of("not"), SearchParamType.STRING, Set.of("exact", "contains", "text"));
 
     public Criterion {
         values = List.copyOf(values);
@@ -126,6 +126,12 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
         return switch (modifier) {
             case "exact" -> value::equals;
             case "contains" -> found -> SearchValueSyntax.fold(found).contains(folded);
+            case "text" ->
+                found -> {
+                    String whole = SearchValueSyntax.fold(found);
+                    return whole.startsWith(folded)
+                            || SearchValueSyntax.fromLaterWords(whole).anyMatch(rest -> rest.startsWith(folded));
+                };
             default -> found -> SearchValueSyntax.fold(found).startsWith(folded);
         };
     }

@@ -61,9 +61,18 @@ public final class GlobalIndexKeyBuilder {
     public static Stream<String> of(String type, IndexedSearchValues values) {
         return SearchParameterRegistry.r4().of(type).values().stream()
                 .filter(parameter -> isIndexed(type, parameter))
-                .flatMap(parameter -> values.of(parameter.name()).stream()
-                        .map(value -> keyPrefix(type, parameter) + key(parameter.kind(), value)))
+                .flatMap(parameter ->
+                        values.of(parameter.name()).stream().flatMap(value -> keys(type, parameter, value)))
                 .distinct();
+    }
+
+    private static Stream<String> keys(String type, SearchParameter parameter, String value) {
+        String key = key(parameter.kind(), value);
+        Stream<String> laterWords =
+                parameter.kind() == SearchParamType.STRING ? SearchValueSyntax.fromLaterWords(key) : Stream.empty();
+        return Stream.concat(
+                Stream.of(keyPrefix(type, parameter) + key),
+                laterWords.map(rest -> laterWordPrefix(type, parameter) + rest));
     }
 
     /**
@@ -92,7 +101,7 @@ public final class GlobalIndexKeyBuilder {
      */
     public static Optional<List<Range>> of(String type, Criterion criterion) {
         SearchParameter parameter = criterion.parameter();
-        if (!isIndexed(type, parameter) || !Set.of("", "exact").contains(criterion.modifier())) {
+        if (!isIndexed(type, parameter) || !Set.of("", "exact", "text").contains(criterion.modifier())) {
             return Optional.empty();
         }
         Function<String, Optional<Range>> range =
@@ -103,7 +112,13 @@ public final class GlobalIndexKeyBuilder {
                         value -> Optional.of(
                                 Range.withPrefix(SearchValueSyntax.fold(SearchValueSyntax.unescape(value))));
                 };
-        return Range.all(criterion, range, keyPrefix(type, parameter));
+        Optional<List<Range>> fromStart = Range.all(criterion, range, keyPrefix(type, parameter));
+        if (!criterion.modifier().equals("text")) {
+            return fromStart;
+        }
+        return Optional.of(Stream.of(fromStart, Range.all(criterion, range, laterWordPrefix(type, parameter)))
+                .flatMap(ranges -> ranges.orElseThrow().stream())
+                .toList());
     }
 
     /** Returns the index key of one business identifier. */
@@ -118,6 +133,11 @@ public final class GlobalIndexKeyBuilder {
 
     private static String keyPrefix(String type, SearchParameter parameter) {
         return type + " " + parameter.name() + "=";
+    }
+
+    /** Later words have their own keys, so that a search without {@code :text} does not read them. */
+    private static String laterWordPrefix(String type, SearchParameter parameter) {
+        return type + " " + parameter.name() + ":text=";
     }
 
     private static String key(SearchParamType kind, String value) {

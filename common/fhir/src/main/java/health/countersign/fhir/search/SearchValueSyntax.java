@@ -4,9 +4,16 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The syntax of search values: commas separate alternatives, and a backslash escapes the next character. */
 public final class SearchValueSyntax {
+    private static final Pattern LATER_WORD = Pattern.compile("[\\s\\p{Pd},]([^\\s\\p{Pd},])");
+
+    /** The number of searchable words in one string. Each word of a name needs an index key. */
+    private static final int MAX_WORDS = 12;
+
     private SearchValueSyntax() {}
 
     /** Splits a value into its alternatives, which remain escaped. */
@@ -32,6 +39,14 @@ public final class SearchValueSyntax {
     /** Removes the escapes from a value. */
     public static String unescape(String escaped) {
         return escaped.indexOf('\\') < 0 ? escaped : escaped.replaceAll("\\\\(.)", "$1");
+    }
+
+    /**
+     * Returns the endings of a folded string that start with its second, third or a later word. For "van der berg",
+     * these are "der berg" and "berg". Spaces, dashes and commas separate words.
+     */
+    static Stream<String> fromLaterWords(String folded) {
+        return LATER_WORD.matcher(folded).results().limit(MAX_WORDS - 1).map(word -> folded.substring(word.start(1)));
     }
 
     /** Normalizes case, accents and character width for comparison. */

@@ -233,6 +233,36 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     }
 
     @Test
+    void migrationIndexesEachWordOfAStoredName() throws Exception {
+        String migration =
+                IOUtils.resourceToString("/health/countersign/store/migration/view/V33__name_words.sql", UTF_8);
+        String body = "{\"resourceType\": \"Patient\", \"name\": [{\"family\": \"de la Peña-Jones\"}]}";
+        run(session -> {
+            FhirIdAndSearchIndex index = new FhirIdAndSearchIndex(session, SELF);
+            index.put(CARD, new CommittedEntry(1, CARD, "p", SELF, 1, "").store(session, "Patient", body));
+            session.update("DELETE FROM resource_keys WHERE key LIKE '%:text=%'");
+            List<CurrentResourceVersion> stored = patientsInIndex(session, "name", "de la");
+            assertThat(patientsInIndex(session, "name:text", "Jones")).isEmpty();
+
+            session.update(migration);
+            index.upgradeRows();
+
+            for (String text : List.of("de", "la Pena", "Peña-J", "Jones")) {
+                assertThat(patientsInIndex(session, "name:text", text))
+                        .hasSize(1)
+                        .isEqualTo(stored);
+            }
+            assertThat(patientsInIndex(session, "name", "Jones")).isEmpty();
+        });
+    }
+
+    private static List<CurrentResourceVersion> patientsInIndex(SqlSession session, String parameter, String value) {
+        Criterion criterion = Criterion.of("Patient", parameter, value).orElseThrow();
+        return new ResourceRepository(session)
+                .findInRanges(GlobalIndexKeyBuilder.of("Patient", criterion).orElseThrow(), 10);
+    }
+
+    @Test
     void findsEveryEntryByGlobalId() throws Exception {
         String uuid = "7d3e1c9a-0b1c-4a4e-9d53-0123456789ab";
         run(session -> {
