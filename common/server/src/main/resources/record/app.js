@@ -57,12 +57,13 @@ class Page {
 
   head() {
     const isStaffWithFullAccess = !this.isPatient && !this.isLimited;
+    const mayRequestEmergency = isStaffWithFullAccess && this.consortium.reads(this.organization, 'medical');
     top.replaceChildren(
       el('a', { class: 'skip', href: '#main' }, words.skip),
       brand(this.consortium.name(this.organization)),
       el('nav', { 'aria-label': words.mainMenu }, isGuardian(this.access.claims) && link(words.guardianPatients, ''), !this.isPatient && link(words.find, ''),
         isStaffWithFullAccess && link(words.workLists, '?worklists'), button(words.print, () => print()),
-        isStaffWithFullAccess && button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card)), { class: 'urgent' })),
+        mayRequestEmergency && button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card)), { class: 'urgent' })),
       ...account(this.access),
       this.emergency ? el('p', { class: 'alarm', role: 'alert' }, words.emergencyOn(this.emergency.reason), ' ', button(words.emergencyEnd, () => this.turn(null))) : '',
     );

@@ -96,6 +96,7 @@ class RecordPageIT extends MemberApiTestBase {
         assertThat(record.selectedTab()).hasText("Billing");
         assertThat(record.tabs()).not().containsText(new String[] {"Medications"});
         assertThat(page.locator("h2").first()).hasText("Claims");
+        assertThat(page.locator("#top nav")).not().containsText("Emergency");
         record.assertNowhere("Penicillin");
         assertThat(record.section("Sharing", "Access log")).containsText("payment");
     }
