@@ -1,5 +1,6 @@
 // Displays the content of a document, and the result of checking it against the ledger.
 
+import { saveFile } from '../download/save.js';
 import { el } from '../element.js';
 import { button, later, quiet } from '../parts.js';
 import { ProofDisclosureTracker } from '../proof-disclosure.js';
@@ -66,9 +67,7 @@ async function display(file, closed) {
 /** @param {DocumentFile} file */
 function download(file) {
   const name = file.title.replace(/\.\w{1,5}$/, '').replace(/[^\p{L}\p{N} _-]+/gu, '_').slice(0, 100) || 'document';
-  const href = URL.createObjectURL(new Blob([file.bytes], { type: 'application/octet-stream' }));
-  el('a', { href, download: `${name}.${fileExtension(file)}` }).click();
-  URL.revokeObjectURL(href);
+  saveFile(`${name}.${fileExtension(file)}`, file.bytes);
 }
 
 /**

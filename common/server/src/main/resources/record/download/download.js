@@ -2,19 +2,10 @@
 
 import { el } from '../element.js';
 import { button, part, quiet } from '../parts.js';
+import { saveFile } from './save.js';
 import { words } from './words.js';
 
 /** @typedef {import('../view.js').View} View */
-
-/** The time in milliseconds that a browser has to start reading a downloaded file. */
-const URL_LIFETIME = 60_000;
-
-/** @type {(name: string, blob: Blob) => void} */
-function save(name, blob) {
-  const href = URL.createObjectURL(blob);
-  el('a', { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), URL_LIFETIME);
-}
 
 /**
  * Downloads one file and returns its name. The name does not identify the patient.
@@ -25,9 +16,7 @@ async function download(view, { kind, withProof, restricted }) {
   const { fetchRecord, fetchSummary } = await import('./bundles.js');
   const bundle = await (kind === 'summary' ? fetchSummary(view, restricted) : fetchRecord(view));
   const name = withProof ? `${kind}-with-proof.zip` : `${kind}.json`;
-  save(name, withProof
-    ? await (await import('./excerpt.js')).buildExcerpt(view, `${kind}.json`, bundle)
-    : new Blob([bundle], { type: 'application/fhir+json' }));
+  saveFile(name, withProof ? await (await import('./excerpt.js')).buildExcerpt(view, `${kind}.json`, bundle) : bundle);
   return name;
 }
 

@@ -1,5 +1,6 @@
 // The dialogs in which a user reads, corrects, resends and discards a gateway message.
 
+import { saveFile } from '../download/save.js';
 import { el } from '../element.js';
 import { button, dialog, quiet } from '../parts.js';
 import { mayCorrect } from '../permissions.js';
@@ -45,11 +46,7 @@ export const messageReason = ({ reason, withheld, heldBackBy }) => [
 const partlyApplied = (response) => response.headers.has('x-committed-changes') && el('p', { class: 'notice', role: 'alert' }, words.partlyApplied);
 
 /** @type {(message: Message, bytes: Uint8Array<ArrayBuffer>) => void} */
-function download(message, bytes) {
-  const href = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
-  el('a', { href, download: `message-${message.id.slice(0, 12)}.txt` }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
-}
+const download = (message, bytes) => saveFile(`message-${message.id.slice(0, 12)}.txt`, bytes);
 
 /**
  * Returns the fields of a correction. `read` returns the corrected message, or undefined if nothing was changed, or a
