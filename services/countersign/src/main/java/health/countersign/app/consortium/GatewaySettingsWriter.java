@@ -1,5 +1,6 @@
 package health.countersign.app.consortium;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +34,8 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
     public static final String ENDPOINT = "hl7v2";
 
     private static final int MANAGEMENT_PORT = 9575;
+    private static final Pattern LOOPBACK_URL =
+            Pattern.compile("https?://(127\\.0\\.0\\.1|localhost|\\[::1])([:/].*)?");
     private static final Map<String, Role> ROLES =
             Map.of("medical.yaml", Role.MEDICAL, "billing.yaml", Role.BILLING, "insurance.yaml", Role.INSURANCE);
     private static final YAMLMapper YAML = YAMLMapper.builder()
@@ -45,7 +49,7 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
 
     /**
      * Writes the gateway's settings unless they already exist. Also configures the organization's service to accept the
-     * gateway's tokens.
+     * gateway's tokens and, if both run on one machine, to forward requests for the list of messages to the gateway.
      *
      * @param address the address of the organization's service; if empty, the service's port on this machine is used
      * @return the path of the service's settings file
@@ -57,6 +61,7 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
                 .findFirst()
                 .orElseThrow(() -> CommandFailure.usage("no service settings file found in " + folder()));
         ObjectNode service = (ObjectNode) YAML.readTree(file.toFile());
+        ObjectNode unchanged = service.deepCopy();
         ObjectNode issuers = service.withObject("/auth/issuers");
         String issuer = organization + "-gateway";
         String keySet = "jwks-" + issuer + ".json";
@@ -82,9 +87,37 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
                     .put("issuer", issuer)
                     .put("jwks", keySet)
                     .put("organization", organization.value());
+        }
+        connect(service);
+        if (!service.equals(unchanged)) {
             YAML.writeValue(file.toFile(), service);
         }
         return file;
+    }
+
+    /**
+     * Tells the service where to find a gateway on the same machine. The address of any other gateway is unknown here,
+     * and must not be guessed, because the service sends its users' tokens to it.
+     */
+    private void connect(ObjectNode service) throws IOException {
+        JsonNode gateway = YAML.readTree(settings().toFile());
+        String journal = gateway.at("/journal/directory").asText();
+        boolean isLocal = LOOPBACK_URL.matcher(gateway.path("service").asText()).matches();
+        if (isLocal && !journal.isEmpty() && !namesGateway(service)) {
+            Path address = new GatewayAddressFile(folder().resolve(journal)).file();
+            Path base = folder().toAbsolutePath();
+            service.withObject("/auth/gateway")
+                    .put("address-file", (address.startsWith(base) ? base.relativize(address) : address).toString());
+        }
+    }
+
+    /** Returns whether a service's settings file names the organization's gateway. */
+    public static boolean namesGateway(Path serviceSettings) throws IOException {
+        return namesGateway(YAML.readTree(serviceSettings.toFile()));
+    }
+
+    private static boolean namesGateway(JsonNode service) {
+        return !service.at("/auth/gateway").isEmpty();
     }
 
     /**

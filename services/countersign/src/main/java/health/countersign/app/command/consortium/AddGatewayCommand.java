@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
             "Prepares an organization's gateway for HL7 v2 and X12.",
             "Creates gateway.yaml in the organization's folder, with one key that encrypts stored"
                     + " messages and one that signs access tokens. Also configures the organization's service to"
-                    + " accept these tokens. Existing keys and settings are preserved."
+                    + " accept these tokens, and to find a gateway on the same machine."
+                    + " Existing keys and settings are preserved."
         },
         footer = {"  countersign consortium add-gateway hospital-a --dir data"},
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."})
@@ -48,6 +49,9 @@ final class AddGatewayCommand extends ConsortiumWriteCommandBase {
     int execute(Console console) throws IOException {
         GatewaySettingsWriter folder = new GatewaySettingsWriter(directory.files(), new OrganizationId(organization));
         Path changed = folder.add(Optional.ofNullable(service));
+        if (!GatewaySettingsWriter.namesGateway(changed)) {
+            console.note("to list the gateway's messages on the record page, set auth.gateway.url in " + changed);
+        }
         console.line("restart the service with the updated settings in " + changed + ", then run:");
         console.line("  " + SuggestedCommandLine.of("run", "gateway", "--settings", folder.settings()));
         return ExitCode.OK;
