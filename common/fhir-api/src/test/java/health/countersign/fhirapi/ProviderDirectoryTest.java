@@ -123,6 +123,22 @@ class ProviderDirectoryTest {
     }
 
     @Test
+    void unreferencedRoleAmongSeveralPatientsIsRefusedWithAdviceThatWorks() {
+        enableDirectories();
+        ObjectNode role =
+                entry("PractitionerRole", "r", "'practitioner':{'identifier':{'system':'urn:npi','value':'17'}}");
+
+        assertThat(server.send(A, List.of(patient("ann"), patient("bea"), role)))
+                .last()
+                .asString()
+                .startsWith("422 patient-unknown")
+                .contains("send it in a Bundle without patient data");
+        assertThat(directory()).isEmpty();
+        assertThat(server.send(A, List.of(role))).containsExactly("written");
+        assertThat(directory()).containsExactly("PractitionerRole/r");
+    }
+
+    @Test
     void prescriptionNamesItsDrugFromTheDirectory() {
         enableDirectories();
         server.send(A, List.of(entry("Medication", "m", "'code':{'coding':[{'code':'1','display':'Warfarin'}]}")));

@@ -279,8 +279,9 @@ public final class NewResourceCardResolver {
 
     static ProblemException noPatient() {
         return problem(
-                "The resource does not refer to a patient. Add a reference, or send it in a Bundle with its Patient."
-                        + " A provider can be sent alone once the protocol feature 'directory' is enabled.");
+                "The resource does not refer to a patient. Add a reference, or send it in a Bundle with its Patient"
+                        + " and no other patient. To add a provider to the directory, send it in a Bundle without"
+                        + " patient data; this requires the protocol feature 'directory'.");
     }
 
     private static ProblemException problem(String detail) {
