@@ -44,11 +44,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Verifies a Countersign pack: {@code java Verify.java PACK [CONSORTIUM]}. It needs only JDK 17 or newer, and was
- * written from docs/reference/pack-format.md, docs/reference/protocol.md and docs/reference/ledger.md without using any
- * Countersign code. The source is ordered top-down, from the overall report to low-level code for signatures and JSON.
+ * Verifies a Countersign pack: {@code java Verify.java [--require-commit] PACK [CONSORTIUM]}. It needs only JDK 17 or
+ * newer, and was written from docs/reference/pack-format.md, docs/reference/protocol.md and docs/reference/ledger.md
+ * without using any Countersign code. The source is ordered top-down, from the overall report to low-level code for
+ * signatures and JSON.
  *
  * <p>The exit code is 0 if the pack is valid, 1 if verification finds a problem, and 2 if the input is not a pack.
+ * With {@code --require-commit}, it is also 1 if the pack does not prove that the ledger committed its changes.
  */
 public final class Verify {
 
@@ -57,9 +59,12 @@ public final class Verify {
     }
 
     /** Runs the verifier like {@code main}, but returns the exit code instead of exiting the JVM. */
-    static int run(String[] arguments, PrintStream out, PrintStream err) {
+    static int run(String[] commandLine, PrintStream out, PrintStream err) {
+        String[] arguments = Arrays.stream(commandLine)
+                .filter(each -> !each.equals("--require-commit"))
+                .toArray(String[]::new);
         if (arguments.length < 1 || arguments.length > 2) {
-            err.println("usage: java Verify.java PACK [CONSORTIUM]");
+            err.println("usage: java Verify.java [--require-commit] PACK [CONSORTIUM]");
             return 2;
         }
         for (String file : arguments) {
@@ -71,6 +76,9 @@ public final class Verify {
         try (Pack pack = new Pack(new ZipFile(new File(arguments[0])))) {
             Consortium trusted = arguments.length == 2 ? trusted(Path.of(arguments[1])) : null;
             Report report = verify(pack, trusted);
+            if (arguments.length < commandLine.length) {
+                report.requireCommit();
+            }
             report.lines.forEach(out::println);
             out.println(report.valid ? "verified" : "NOT VERIFIED");
             return report.valid ? 0 : 1;
@@ -113,7 +121,20 @@ public final class Verify {
 
     static final class Report {
         final List<String> lines = new ArrayList<>();
+        /** The valid changes to the pack's cards. */
+        final List<CardChange> changes = new ArrayList<>();
+
         boolean valid = true;
+        boolean hasValidBlocks;
+
+        /** Adds a flaw unless each change is proven to be in a valid ledger block. */
+        void requireCommit() {
+            long proven = changes.stream().filter(each -> each.time != null).count();
+            add(
+                    "commit proof: ",
+                    ", %,d of %,d changes".formatted(proven, changes.size()),
+                    hasValidBlocks && proven == changes.size() ? List.of() : List.of(explain("commit-unproven")));
+        }
 
         void add(String title, String rest, List<String> flaws) {
             lines.add(title + (flaws.isEmpty() ? "valid" : "INVALID") + rest);
@@ -179,6 +200,7 @@ public final class Verify {
         for (String card : pack.cards) {
             List<CardChange> changes = ofCards.getOrDefault(card, List.of());
             markErased(changes);
+            report.changes.addAll(changes);
             long opened = changes.stream().filter(reported -> reported.content).count();
             report.lines.add(
                     "evidence on card %s: %,d of %,d changes with content".formatted(card, opened, changes.size()));
@@ -231,6 +253,7 @@ public final class Verify {
         int top = report.lines.size();
         if (blocks != null) {
             report.lines.add(blocks.line());
+            report.hasValidBlocks = blocks.validBlocks > 0;
         }
         Map<String, CardChange> valid = new LinkedHashMap<>();
         for (int number = 0; number < consortium.lanes.size(); number++) {
@@ -3878,6 +3901,7 @@ public final class Verify {
     private static final Map<String, String> EXPLANATIONS = Map.ofEntries(
             Map.entry("consortium", "the consortium file is malformed, or not every member signed it"),
             Map.entry("foreign", "the pack's consortium differs from the one in the given file"),
+            Map.entry("commit-unproven", "the pack does not prove that the ledger committed its changes"),
             Map.entry("missing", "the lane's first transaction is missing"),
             Map.entry(
                     "unreadable",

@@ -79,15 +79,21 @@ public final class VerifyCommand extends ConsoleCommand {
             description = "Verify only this card in the pack, and ignore problems with other cards.")
     private String card;
 
+    @Option(
+            names = "--require-commit",
+            description = "Fail unless the pack proves that the ledger committed its changes. An excerpt and a pack"
+                    + " from the embedded ledger have no such proof.")
+    private boolean requireCommit;
+
     @Option(names = "--json", description = "Print the result as one line of JSON.")
     private boolean json;
 
     @Override
     protected int run(Console console) {
         Ed25519 ed25519 = Ed25519.preferred();
-        if (pack == null && card != null) {
-            throw CommandFailure.usage(
-                    "--card can only be used together with --pack; to create a pack, run 'countersign export'");
+        if (pack == null && (card != null || requireCommit)) {
+            throw CommandFailure.usage((card != null ? "--card" : "--require-commit")
+                    + " can only be used together with --pack; to create a pack, run 'countersign export'");
         }
         if (pack == null) {
             LedgerReport report = verifyLedger(console, ed25519);
@@ -96,7 +102,8 @@ public final class VerifyCommand extends ConsoleCommand {
         if (options.hasLedger()) {
             throw CommandFailure.usage("use either --pack or --ledger, not both");
         }
-        PackVerificationReport report = verifyPack(console, ed25519);
+        PackVerificationReport verified = verifyPack(console, ed25519);
+        PackVerificationReport report = requireCommit ? verified.requiringCommit() : verified;
         return printVerdict(console, report.isValid(), report.lines(), report.tree());
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param ledger the result of verifying the ledger blocks. It is empty if the consortium document does not name a
  *     Tendermint blockchain; the pack then cannot prove that its transactions were committed.
  * @param excerpt the result of verifying the changes of an excerpt. It is empty for a pack with lanes.
+ * @param commitProof the result of {@link #requiringCommit()}. It is empty if the caller does not require that proof.
  */
 public record PackVerificationReport(
         ConsortiumIdentityVerdict consortium,
@@ -22,7 +23,8 @@ public record PackVerificationReport(
         List<LaneReport> lanes,
         Optional<ExcerptVerdict> excerpt,
         List<CardVerdict> cards,
-        List<BundleVerdict> bundles) {
+        List<BundleVerdict> bundles,
+        Optional<CommitProofVerdict> commitProof) {
     public PackVerificationReport {
         amendments = List.copyOf(amendments);
         lanes = List.copyOf(lanes);
@@ -30,8 +32,21 @@ public record PackVerificationReport(
         bundles = List.copyOf(bundles);
     }
 
+    /** Returns a report that is valid only if the pack also proves that the ledger committed each listed change. */
+    public PackVerificationReport requiringCommit() {
+        List<ChangeEvidence> changes =
+                cards.stream().flatMap(card -> card.changes().stream()).toList();
+        CommitProofVerdict verdict = new CommitProofVerdict(
+                ledger.filter(verified -> verified.blocks() > 0).isPresent(),
+                changes.stream().filter(change -> change.time().isPresent()).count(),
+                changes.size());
+        return new PackVerificationReport(
+                consortium, amendments, ledger, lanes, excerpt, cards, bundles, Optional.of(verdict));
+    }
+
     public boolean isValid() {
         return consortium.isValid()
+                && commitProof.stream().allMatch(CommitProofVerdict::isValid)
                 && lanes.stream().allMatch(LaneReport::isValid)
                 && excerpt.stream().allMatch(ExcerptVerdict::isValid)
                 && bundles.stream().allMatch(BundleVerdict::isValid)
@@ -53,6 +68,7 @@ public record PackVerificationReport(
         cards.forEach(card -> lines.addAll(card.evidence()));
         bundles.forEach(bundle -> lines.add(bundle.limits()));
         excerpt.ifPresent(verdict -> lines.add(ExcerptVerdict.LIMITS));
+        commitProof.ifPresent(verdict -> lines.addAll(verdict.lines()));
         lines.add(isValid() ? "verified" : "NOT VERIFIED");
         return lines;
     }
@@ -71,6 +87,7 @@ public record PackVerificationReport(
         tree.put("lanes", lanes.stream().<Object>map(LaneReport::tree).toList());
         tree.put("cards", cards.stream().<Object>map(CardVerdict::tree).toList());
         excerpt.ifPresent(verdict -> tree.put("excerpt", verdict.tree()));
+        commitProof.ifPresent(verdict -> tree.put("commitProof", verdict.tree()));
         if (!bundles.isEmpty()) {
             tree.put(
                     "bundles", bundles.stream().<Object>map(BundleVerdict::tree).toList());

@@ -67,7 +67,8 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
                 List.of(),
                 Optional.of(excerpt),
                 cards,
-                bundles(signed, verifier.validChanges()));
+                bundles(signed, verifier.validChanges()),
+                Optional.empty());
     }
 
     /** Verifies the pack's FHIR Bundles. A Bundle can span several cards, so it is skipped if only one is verified. */
@@ -112,7 +113,8 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
                 lanes,
                 Optional.empty(),
                 cards,
-                bundles(signed, validChanges));
+                bundles(signed, validChanges),
+                Optional.empty());
     }
 
     /**
@@ -208,6 +210,7 @@ public record PackVerifier(PackReader pack, SignatureVerifier signatures, Option
                 List.of(),
                 Optional.empty(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

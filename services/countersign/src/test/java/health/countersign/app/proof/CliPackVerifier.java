@@ -24,7 +24,7 @@ public final class CliPackVerifier {
         return verify(pack, Stream.of("--card", card.value(), "--consortium", consortium.toString()));
     }
 
-    private static VerifierOutput verify(Path pack, Stream<String> options) {
+    static VerifierOutput verify(Path pack, Stream<String> options) {
         CommandResult result = CommandResult.run(Stream.concat(Stream.of("verify", "--pack", pack.toString()), options)
                 .toArray(String[]::new));
         return new VerifierOutput(result.exit(), result.lines());

@@ -72,12 +72,23 @@ public record IndependentVerifier(Method run) {
         return ours;
     }
 
+    /** Like {@link #verifyWithBoth(int, Path, Path...)}, with the option {@code --require-commit}. */
+    List<String> requireCommitWithBoth(int exit, Path pack) throws ReflectiveOperationException {
+        VerifierOutput ours = CliPackVerifier.verify(pack, Stream.of("--require-commit"));
+        assertThat(invoke("--require-commit", pack.toString())).isEqualTo(ours);
+        assertThat(ours.exit()).as(String.join("\n", ours.lines())).isEqualTo(exit);
+        return ours.lines();
+    }
+
     /** Verifies a pack with the independent verifier in this JVM. */
     VerifierOutput verify(Path... arguments) throws ReflectiveOperationException {
+        return invoke(Stream.of(arguments).map(Path::toString).toArray(String[]::new));
+    }
+
+    private VerifierOutput invoke(String... arguments) throws ReflectiveOperationException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream lines = new PrintStream(out, true, UTF_8);
-        String[] paths = Stream.of(arguments).map(Path::toString).toArray(String[]::new);
-        int exit = (int) run.invoke(null, paths, lines, new PrintStream(OutputStream.nullOutputStream()));
+        int exit = (int) run.invoke(null, arguments, lines, new PrintStream(OutputStream.nullOutputStream()));
         return new VerifierOutput(exit, out.toString(UTF_8).lines().toList());
     }
 

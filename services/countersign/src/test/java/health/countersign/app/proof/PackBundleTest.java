@@ -173,6 +173,23 @@ class PackBundleTest {
     }
 
     @Test
+    void anExcerptAndAPackWithoutBlocksFailOnlyIfACommitIsRequired() throws Exception {
+        for (InMemoryPackEditor unproven : List.of(excerpt(summary(), written), pack(summary(), written))) {
+            Path file = unproven.write(directory.resolve("pack.zip"));
+
+            independent.verifyWithBoth(ExitCode.OK, file);
+            assertThat(independent.requireCommitWithBoth(ExitCode.NO, file))
+                    .anyMatch(line -> line.startsWith("commit proof: INVALID, 0 of "))
+                    .endsWith("NOT VERIFIED");
+            assertThat(CliPackVerifier.verify(file, Stream.of("--require-commit", "--json"))
+                            .lines())
+                    .singleElement()
+                    .asString()
+                    .containsPattern("\"commitProof\":\\{[^}]*\"stands\":false");
+        }
+    }
+
+    @Test
     void anExcerptWithALaneIsNotAPack() throws Exception {
         verify(
                 ExitCode.USAGE,

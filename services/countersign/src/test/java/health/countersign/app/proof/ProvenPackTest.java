@@ -122,6 +122,20 @@ class ProvenPackTest {
                 .hasSize(1);
     }
 
+    @Test
+    void requiredCommitNeedsABlockForEveryChange() throws Exception {
+        InMemoryPackEditor files = InMemoryPackEditor.read(recorded);
+        files.put("cards/%s.jsonl".formatted(new PackFixture("laptop", 7).card), new byte[0])
+                .describe();
+        Path pack = directory.resolve("pack.zip");
+
+        assertThat(independent.requireCommitWithBoth(ExitCode.OK, files.write(pack)))
+                .endsWith("commit proof: valid, 3 of 3 changes", "verified");
+        files.edit(PROOFS, lines -> lines.set(3, "{}"));
+        assertThat(independent.requireCommitWithBoth(ExitCode.NO, files.write(pack)))
+                .contains("commit proof: INVALID, 2 of 3 changes");
+    }
+
     @ParameterizedTest
     @MethodSource("forgeries")
     void reportsCodeForEveryForgery(Forgery forgery) throws Exception {
