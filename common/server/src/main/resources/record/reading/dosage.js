@@ -141,11 +141,18 @@ export const formatDosages = (dosages) => (steps(dosages) ?? [dosages])
 /** @type {(amount: Json, unit: Json) => number} */
 const inDays = (amount, unit) => (typeof amount === 'number' ? amount * (lookup(DAYS, unit) ?? NaN) : NaN);
 
+/**
+ * Returns the longest time that a Duration stands for in milliseconds, or NaN if it is unknown.
+ *
+ * @type {(duration: Json) => number}
+ */
+export const durationMillis = (duration) => (textOf(duration?.comparator).startsWith('>') ? NaN : inDays(duration?.value, timeUnitOf(duration)) * DAY_MILLIS);
+
 /** @type {(dosage: Json) => number} */
 function daysOf(dosage) {
   const repeat = dosage.timing?.repeat ?? {};
   const bounds = repeat.boundsDuration ?? repeat.boundsRange?.high;
-  if (bounds) return textOf(bounds.comparator).startsWith('>') ? NaN : inDays(bounds.value, timeUnitOf(bounds));
+  if (bounds) return durationMillis(bounds) / DAY_MILLIS;
   if (dosage.asNeededBoolean || dosage.asNeededCodeableConcept || repeat.dayOfWeek) return NaN;
   const count = repeat.countMax ?? repeat.count;
   return count === 1 ? 0 : inDays(count / (repeat.frequency ?? 1) * (repeat.periodMax ?? repeat.period), repeat.periodUnit);

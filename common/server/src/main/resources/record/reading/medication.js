@@ -1,12 +1,12 @@
 // Reads a MedicationRequest or a MedicationStatement, and decides whether the patient takes the medication today.
 
-import { formatConcepts, formatPeriod } from './datatypes.js';
-import { courseLength, formatDosages } from './dosage.js';
-import { many } from './json.js';
+import { formatConcept, formatConcepts, formatPeriod, realCodings } from './datatypes.js';
+import { courseLength, durationMillis, formatDosages } from './dosage.js';
+import { extension, many, textOf } from './json.js';
 import { isDeceased } from './patient.js';
 import { absenceStatement, isReported, isTentative, modifiers } from './status.js';
 import { DAY_MILLIS, endOf, formatDate, hasEnded, startOf, startsLater } from './time.js';
-import { referenceTitle } from './title.js';
+import { referenceTitle, resolve } from './title.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -18,8 +18,35 @@ const ENDED_STATUSES = ['completed', 'stopped', 'cancelled', 'entered-in-error']
 /** An order does not say when the patient started, so a course that should have ended stays visible for this long. */
 const LATE_START_MILLIS = 90 * DAY_MILLIS;
 
+const R5 = 'http://hl7.org/fhir/5.0/StructureDefinition/extension-';
+const NICTIZ = 'http://nictiz.nl/fhir/StructureDefinition/';
+
+/** National profiles use these extensions for elements that FHIR R4 lacks. */
+const PERIODS_OF_USE = [`${R5}MedicationRequest.effectiveDosePeriod`, `${NICTIZ}ext-TimeInterval.Period`, `${NICTIZ}zib-Medication-PeriodOfUse`];
+const RENDERED_DOSAGES = [`${R5}MedicationRequest.renderedDosageInstruction`, `${R5}MedicationStatement.renderedDosageInstruction`, `${NICTIZ}ext-RenderedDosageInstruction`];
+const ADHERENCE = `${R5}MedicationStatement.adherence`;
+
+/** @type {(resource: Json, urls: string[]) => Json} */
+const anyExtension = (resource, urls) => many(resource.extension).find((each) => urls.includes(each.url));
+
+/** @type {(resource: Json) => Json} */
+const periodOfUse = (resource) => resource.effectivePeriod ?? anyExtension(resource, PERIODS_OF_USE)?.valuePeriod;
+
+/**
+ * Returns the recorded adherence if it says that the patient does not take the medication.
+ *
+ * @type {(resource: Json) => string}
+ */
+function nonadherence(resource) {
+  const adherence = extension(extension(resource, ADHERENCE), 'code')?.valueCodeableConcept;
+  return realCodings(adherence).some((coding) => /^(not-taking|on-hold|stopped)/.test(textOf(coding.code))) ? formatConcept(adherence) : '';
+}
+
 /** @type {(resource: Json) => Json[]} */
 const dosagesOf = (resource) => many(resource.dosageInstruction ?? resource.dosage);
+
+/** @type {(timing: Json, now: number) => boolean} */
+const hasOnlyPastDates = (timing, now) => many(timing?.event).length > 0 && !timing.repeat && !timing.code && many(timing.event).every((date) => endOf(date) <= now);
 
 /**
  * Returns where a medication stands in time, if its dates or its duration say that it is not taken today.
@@ -29,44 +56,51 @@ const dosagesOf = (resource) => many(resource.dosageInstruction ?? resource.dosa
 function schedule(resource, now) {
   const bounds = dosagesOf(resource).map((dosage) => dosage.timing?.repeat?.boundsPeriod);
   const validity = resource.dispenseRequest?.validityPeriod;
-  if (hasEnded(resource.effectivePeriod, now) || (bounds.length > 0 && bounds.every((each) => hasEnded(each, now)))) return { group: 'past', label: terms.ended };
-  const effective = resource.effectivePeriod ?? { start: resource.effectiveDateTime };
+  if (hasEnded(periodOfUse(resource), now) || (bounds.length > 0 && bounds.every((each) => hasEnded(each, now)))) return { group: 'past', label: terms.ended };
+  const effective = periodOfUse(resource) ?? { start: resource.effectiveDateTime };
   const [first] = [[effective], bounds, [validity]].find((periods) => periods.length > 0 && periods.every((each) => startsLater(each, now)))
     ?.toSorted((one, other) => startOf(one.start) - startOf(other.start)) ?? [];
   if (first) return { group: 'uncertain', label: terms.starts(formatDate(first.start)) };
   const start = effective.start ?? bounds[0]?.start ?? validity?.start ?? resource.authoredOn;
   // A refill can repeat a course.
-  const end = endOf(start) + courseLength(dosagesOf(resource)) * (1 + (resource.dispenseRequest?.numberOfRepeatsAllowed ?? 0));
+  const fills = 1 + (resource.dispenseRequest?.numberOfRepeatsAllowed ?? 0);
+  const end = endOf(start) + courseLength(dosagesOf(resource)) * fills;
   if (end <= now) return end + LATE_START_MILLIS <= now ? { group: 'past', label: terms.courseEnded } : { group: 'uncertain', label: terms.courseProbablyEnded };
-  return hasEnded(validity, now) ? { group: 'uncertain', label: terms.prescriptionExpired(formatDate(validity.end)) } : undefined;
+  if (hasEnded(validity, now)) return { group: 'uncertain', label: terms.prescriptionExpired(formatDate(validity.end)) };
+  if (dosagesOf(resource).length > 0 && dosagesOf(resource).every((dosage) => hasOnlyPastDates(dosage.timing, now))) return { group: 'uncertain', label: terms.courseProbablyEnded };
+  const supplyEnd = endOf(start) + durationMillis(resource.dispenseRequest?.expectedSupplyDuration) * fills;
+  return supplyEnd + LATE_START_MILLIS <= now ? { group: 'uncertain', label: terms.supplyProbablyEnded } : undefined;
 }
 
 /** @type {(resource: Json, context: Context) => {group: Findings['group'], label?: string}} */
 function classify(resource, context) {
   if (ENDED_STATUSES.includes(resource.status)) return { group: 'past', label: resource.status === 'completed' ? terms.ended : undefined };
-  if (absenceStatement(resource.medicationCodeableConcept) && modifiers(resource).length === 0) return { group: 'absent' };
+  const concept = resource.medicationCodeableConcept ?? resolve(resource.medicationReference, resource, context)?.code;
+  if (absenceStatement(concept) && modifiers(resource).length === 0) return { group: 'absent' };
   if (isDeceased(context.patient)) return { group: 'past', label: terms.openAtDeath };
   const scheduled = schedule(resource, context.now);
   if (scheduled) return scheduled;
   if (resource.status !== 'active') return { group: 'uncertain', label: resource.status ? undefined : terms.statusUnknown };
-  if (resource.doNotPerform === true || isTentative(resource) || modifiers(resource).length > 0) return { group: 'uncertain' };
+  if (resource.doNotPerform === true || isTentative(resource) || nonadherence(resource) || modifiers(resource).length > 0) return { group: 'uncertain' };
   return { group: 'current' };
 }
 
 /** @type {(resource: Json, context: Context) => Findings} */
 export function readMedication(resource, context) {
   const { group, label } = classify(resource, context);
+  const rendered = anyExtension(resource, RENDERED_DOSAGES);
   const authored = formatDate(resource.authoredOn);
   const asserted = formatDate(resource.dateAsserted);
   const reasons = [formatConcepts(resource.reasonCode), ...many(resource.reasonReference).map((each) => referenceTitle(each, resource, context))].filter(Boolean);
   return {
     group,
-    labels: [label],
+    labels: [label, nonadherence(resource)],
     details: [
+      textOf(rendered?.valueMarkdown ?? rendered?.valueString),
       formatDosages(dosagesOf(resource)),
       reasons.length > 0 && terms.reason(reasons.join(', ')),
       formatConcepts(resource.statusReason),
-      formatPeriod(resource.effectivePeriod) || formatDate(resource.effectiveDateTime),
+      formatPeriod(periodOfUse(resource)) || formatDate(resource.effectiveDateTime),
       authored && (isTentative(resource) || isReported(resource) || resource.doNotPerform === true ? terms.recordedOn : terms.prescribedOn)(authored),
       asserted && terms.recordedOn(asserted),
       referenceTitle(resource.requester, resource, context),

@@ -1,7 +1,7 @@
 // Reads the elements that change the meaning of a resource: statuses, negations and modifier extensions.
 
-import { codesIn, formatCode, formatConcept, HL7, SNOMED } from './datatypes.js';
-import { distinct, extension, lookup, many, textOf } from './json.js';
+import { codesIn, formatCode, formatConcept, formatDuration, HL7, SNOMED } from './datatypes.js';
+import { distinct, extension, join, lookup, many, textOf } from './json.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -122,19 +122,30 @@ export const isTentative = (resource) => TENTATIVE_INTENTS.includes(resource.int
 export const absenceStatement = (concept) => [...codesIn(concept, IPS_ABSENT), ...codesIn(concept, SNOMED).map((code) => lookup(SNOMED_ABSENCES, code))]
   .map((code) => lookup(terms.absences, code)).find(Boolean);
 
-/** @type {(element: Json) => string[]} */
-function modifierUrls(element) {
-  if (element === null || typeof element !== 'object') return [];
-  const own = many(element.modifierExtension).map((each) => textOf(each.url) || '?');
-  return [...own, ...Object.values(element).flatMap(modifierUrls)];
+/** @type {(url: Json) => string} */
+const lastSegment = (url) => textOf(url).replace(/^.*\/(?=.)/, '');
+
+/** @type {(modifier: Json) => string} */
+const formatModifierValue = (modifier) => formatConcept(modifier.valueCodeableConcept ?? modifier.valueString ?? modifier.valueCode) || formatDuration(modifier.valueDuration);
+
+/** @type {(modifier: Json) => string} */
+const formatModifier = (modifier) => join(': ', [lastSegment(modifier.url) || '?', formatModifierValue(modifier)]);
+
+/** @type {(element: Json, found: string[]) => string[]} */
+function collectModifiers(element, found) {
+  if (element.modifierExtension) found.push(...many(element.modifierExtension).map(formatModifier));
+  for (const child of Object.values(element)) {
+    if (typeof child === 'object' && child !== null) collectModifiers(child, found);
+  }
+  return found;
 }
 
 /**
- * Returns the names of the modifier extensions and implicit rules of a resource, at any depth. FHIR forbids ignoring them.
+ * Returns the modifier extensions and implicit rules of a resource, at any depth. FHIR forbids ignoring them.
  *
  * @type {(resource: Json) => string[]}
  */
-export const modifiers = (resource) => distinct([...modifierUrls(resource), textOf(resource.implicitRules)].map((url) => url.replace(/^.*\/(?=.)/, '')));
+export const modifiers = (resource) => distinct([...collectModifiers(resource, []), lastSegment(resource.implicitRules)]);
 
 /** @type {(code: string, concept?: Json) => string} */
 const formatStatus = (code, concept) => {

@@ -35,13 +35,18 @@ final class CourseLength {
                 .sum();
     }
 
+    /** Returns the longest time that a Duration stands for, or NaN if it is unknown. */
+    static double durationInDays(JsonNode duration) {
+        return text(duration, "comparator").startsWith(">")
+                ? OPEN_ENDED
+                : number(duration.path("value")) * DAYS.getOrDefault(timeUnitOf(duration), OPEN_ENDED);
+    }
+
     private static double daysOf(JsonNode dosage) {
         JsonNode repeat = at(dosage, "timing", "repeat");
         JsonNode bounds = firstPresent(repeat, "boundsDuration", "boundsRange/high");
         if (has(bounds)) {
-            return text(bounds, "comparator").startsWith(">")
-                    ? OPEN_ENDED
-                    : number(bounds.path("value")) * DAYS.getOrDefault(timeUnitOf(bounds), OPEN_ENDED);
+            return durationInDays(bounds);
         }
         if (isTrue(dosage, "asNeededBoolean") || has(dosage, "asNeededCodeableConcept") || has(repeat, "dayOfWeek")) {
             return OPEN_ENDED;

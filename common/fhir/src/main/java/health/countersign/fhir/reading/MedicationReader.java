@@ -4,7 +4,7 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
 import static health.countersign.fhir.reading.FhirDate.formatDate;
 import static health.countersign.fhir.reading.FhirJson.at;
-import static health.countersign.fhir.reading.FhirJson.firstPresent;
+import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.isTrue;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
@@ -40,18 +40,23 @@ final class MedicationReader {
                 && !isTrue(resource, "doNotPerform");
         List<String> reasons =
                 texts(many(resource, "reasonReference"), each -> TitleReader.referenceTitle(each, resource, context));
-        return Findings.of(
+        return new Findings(
                 classification.group(),
-                classification.label(),
-                DosageFormatter.format(DosageFormatter.dosagesOf(resource), context),
-                prefixed("reason: ", join(", ", formatConcepts(resource.path("reasonCode")), join(", ", reasons))),
-                formatConcepts(resource.path("statusReason")),
-                firstOf(
-                        formatPeriod(resource.path("effectivePeriod")),
-                        formatDate(text(resource, "effectiveDateTime"))),
-                prefixed(isOrdered ? "prescribed " : "recorded ", formatDate(text(resource, "authoredOn"))),
-                prefixed("recorded ", formatDate(text(resource, "dateAsserted"))),
-                TitleReader.referenceTitle(resource.path("requester"), resource, context));
+                Severity.NONE,
+                List.of(classification.label(), MedicationExtensions.nonadherence(resource)),
+                List.of(
+                        MedicationExtensions.renderedDosage(resource),
+                        DosageFormatter.format(DosageFormatter.dosagesOf(resource), context),
+                        prefixed(
+                                "reason: ",
+                                join(", ", formatConcepts(resource.path("reasonCode")), join(", ", reasons))),
+                        formatConcepts(resource.path("statusReason")),
+                        firstOf(
+                                formatPeriod(MedicationExtensions.periodOfUse(resource)),
+                                formatDate(text(resource, "effectiveDateTime"))),
+                        prefixed(isOrdered ? "prescribed " : "recorded ", formatDate(text(resource, "authoredOn"))),
+                        prefixed("recorded ", formatDate(text(resource, "dateAsserted"))),
+                        TitleReader.referenceTitle(resource.path("requester"), resource, context)));
     }
 
     private static Classification classify(JsonNode resource, ReadingContext context) {
@@ -59,8 +64,10 @@ final class MedicationReader {
         if (ENDED_STATUSES.contains(status)) {
             return new Classification(Group.PAST, when(status.equals("completed"), "ended"));
         }
-        if (!StatusReader.absenceStatement(resource.path("medicationCodeableConcept"))
-                        .isEmpty()
+        JsonNode concept = has(resource, "medicationCodeableConcept")
+                ? resource.path("medicationCodeableConcept")
+                : MedicationTitleReader.referencedBy(resource, context).path("code");
+        if (!StatusReader.absenceStatement(concept).isEmpty()
                 && StatusReader.modifiers(resource).isEmpty()) {
             return new Classification(Group.ABSENT, "");
         }
@@ -74,6 +81,7 @@ final class MedicationReader {
         if (!status.equals("active")
                 || isTrue(resource, "doNotPerform")
                 || StatusReader.isTentative(resource)
+                || !MedicationExtensions.nonadherence(resource).isEmpty()
                 || !StatusReader.modifiers(resource).isEmpty()) {
             return new Classification(Group.UNCERTAIN, when(status.isEmpty(), "status unknown"));
         }
@@ -85,12 +93,12 @@ final class MedicationReader {
         List<JsonNode> bounds = DosageFormatter.dosagesOf(resource).stream()
                 .map(dosage -> at(dosage, "timing", "repeat", "boundsPeriod"))
                 .toList();
-        if (context.hasEnded(resource.path("effectivePeriod"))
-                || (!bounds.isEmpty() && bounds.stream().allMatch(context::hasEnded))) {
+        JsonNode period = MedicationExtensions.periodOfUse(resource);
+        if (context.hasEnded(period) || (!bounds.isEmpty() && bounds.stream().allMatch(context::hasEnded))) {
             return Optional.of(new Classification(Group.PAST, "ended"));
         }
         JsonNode validity = at(resource, "dispenseRequest", "validityPeriod");
-        String effective = text(firstPresent(resource, "effectivePeriod/start", "effectiveDateTime"));
+        String effective = firstOf(text(period, "start"), text(resource, "effectiveDateTime"));
         List<String> stepStarts =
                 bounds.stream().map(each -> text(each, "start")).toList();
         String futureStart = firstOf(texts(
@@ -104,17 +112,37 @@ final class MedicationReader {
                 stepStarts.stream().findFirst().orElse(""),
                 text(validity, "start"),
                 text(resource, "authoredOn"));
-        double overdue = daysSinceCourseEnded(resource, start, context);
+        return classifyByDuration(resource, start, context);
+    }
+
+    private static Optional<Classification> classifyByDuration(
+            JsonNode resource, String start, ReadingContext context) {
+        List<JsonNode> dosages = DosageFormatter.dosagesOf(resource);
+        double overdue = daysSinceEnd(resource, start, CourseLength.inDays(dosages), context);
         if (overdue >= 0) {
             return Optional.of(
                     overdue >= LATE_START_DAYS
                             ? new Classification(Group.PAST, "course ended")
                             : new Classification(Group.UNCERTAIN, "course probably ended"));
         }
-        return context.hasEnded(validity)
-                ? Optional.of(new Classification(
-                        Group.UNCERTAIN, "prescription expired " + formatDate(text(validity, "end"))))
-                : Optional.empty();
+        JsonNode validity = at(resource, "dispenseRequest", "validityPeriod");
+        double supply = CourseLength.durationInDays(at(resource, "dispenseRequest", "expectedSupplyDuration"));
+        String doubt = firstOf(
+                when(context.hasEnded(validity), "prescription expired " + formatDate(text(validity, "end"))),
+                when(
+                        !dosages.isEmpty()
+                                && dosages.stream().allMatch(each -> hasOnlyPastDates(each.path("timing"), context)),
+                        "course probably ended"),
+                when(daysSinceEnd(resource, start, supply, context) >= LATE_START_DAYS, "supply probably used up"));
+        return doubt.isEmpty() ? Optional.empty() : Optional.of(new Classification(Group.UNCERTAIN, doubt));
+    }
+
+    private static boolean hasOnlyPastDates(JsonNode timing, ReadingContext context) {
+        List<JsonNode> dates = many(timing, "event");
+        return !dates.isEmpty()
+                && !has(timing, "repeat")
+                && !has(timing, "code")
+                && dates.stream().allMatch(date -> context.hasPassed(text(date)));
     }
 
     private static String earliestIfAllFuture(List<String> dates, ReadingContext context) {
@@ -128,7 +156,7 @@ final class MedicationReader {
     }
 
     /** Returns a negative number for a running course, and NaN if its start or its length is unknown. */
-    private static double daysSinceCourseEnded(JsonNode resource, String start, ReadingContext context) {
+    private static double daysSinceEnd(JsonNode resource, String start, double daysPerFill, ReadingContext context) {
         // A refill can repeat a course.
         double courses =
                 1 + at(resource, "dispenseRequest", "numberOfRepeatsAllowed").asDouble(0);
@@ -137,6 +165,6 @@ final class MedicationReader {
                                 .toMillis()
                         / DAY_MILLIS)
                 .orElse(Double.NaN);
-        return elapsed - courses * CourseLength.inDays(DosageFormatter.dosagesOf(resource));
+        return elapsed - courses * daysPerFill;
     }
 }

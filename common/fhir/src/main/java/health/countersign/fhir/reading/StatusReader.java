@@ -14,6 +14,7 @@ import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.concat;
 import static health.countersign.fhir.reading.Texts.distinct;
 import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
 import static health.countersign.fhir.reading.Texts.texts;
 import static health.countersign.fhir.reading.Texts.when;
 
@@ -131,19 +132,32 @@ final class StatusReader {
         return firstOf(texts(concat(codesIn(concept, IPS_ABSENT), equivalents), Terms.ABSENCES::find));
     }
 
-    /** Returns the names of the modifier extensions, at any depth, and implicit rules. FHIR forbids ignoring them. */
+    /** Returns the modifier extensions, at any depth, and implicit rules. FHIR forbids ignoring them. */
     static List<String> modifiers(JsonNode resource) {
-        List<String> urls = new ArrayList<>();
-        collectModifierUrls(resource, urls);
-        urls.add(text(resource, "implicitRules"));
-        return distinct(texts(urls, url -> url.substring(url.lastIndexOf('/', url.length() - 2) + 1)));
+        List<String> found = new ArrayList<>();
+        collectModifiers(resource, found);
+        found.add(lastSegment(text(resource, "implicitRules")));
+        return distinct(found);
     }
 
-    private static void collectModifierUrls(JsonNode element, List<String> urls) {
+    private static String lastSegment(String url) {
+        return url.substring(url.lastIndexOf('/', url.length() - 2) + 1);
+    }
+
+    private static String formatModifier(JsonNode modifier) {
+        return join(
+                ": ",
+                firstOf(lastSegment(text(modifier, "url")), "?"),
+                firstOf(
+                        formatConcept(firstPresent(modifier, "valueCodeableConcept", "valueString", "valueCode")),
+                        DataTypeFormatter.formatDuration(modifier.path("valueDuration"))));
+    }
+
+    private static void collectModifiers(JsonNode element, List<String> found) {
         if (element.has("modifierExtension")) {
-            many(element, "modifierExtension").forEach(each -> urls.add(firstOf(text(each, "url"), "?")));
+            many(element, "modifierExtension").forEach(each -> found.add(formatModifier(each)));
         }
-        element.forEach(child -> collectModifierUrls(child, urls));
+        element.forEach(child -> collectModifiers(child, found));
     }
 
     /** Returns the labels without which a resource would be misread, such as "ruled out" or "not done". */
