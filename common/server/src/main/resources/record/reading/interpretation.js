@@ -1,11 +1,16 @@
 // Decides whether a result is abnormal. The laboratory's own interpretation takes precedence over the reference range.
 
 import { codesIn, formatConcept, formatConcepts, formatDuration, formatRange, formatUnit, haveSameUnit, HL7, SNOMED } from './datatypes.js';
+import { durationMillis } from './dosage.js';
 import { distinct, join, lookup, many, textOf } from './json.js';
+import { clinicalDate, startOf } from './time.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
 /** @typedef {'critical' | 'abnormal' | undefined} Severity */
+
+/** Durations are rounded up, and February has only this share of 31 days. */
+const MIN_SHARE_OF_UNIT = 0.9;
 
 const SYSTEMS = [`${HL7}v3-ObservationInterpretation`, `${HL7}v2-0078`, ''];
 const CRITICAL = ['HH', 'LL', 'AA'];
@@ -13,7 +18,27 @@ const ABNORMAL = ['H', 'L', 'HU', 'LU', 'H>', 'L<', 'A', '>', '<', 'POS', 'DET',
 const NORMAL = ['N', 'NEG', 'ND', 'NR', 'S', 'SYN-S'];
 
 /** @type {Record<string, string>} */
+const SNOMED_FLAGS = {
+  281302008: 'H', 75540009: 'H', 281300000: 'L', 62482003: 'L', 263654008: 'A', 394844007: 'A', 281301001: 'N',
+  17621005: 'N', 10828004: 'POS', 260385009: 'NEG', 260373001: 'DET', 260415000: 'ND', 30714006: 'R', 131196009: 'S',
+};
+
+/**
+ * The words of uncoded flags. They can only raise a flag: an uncoded "normal" does not override the range.
+ *
+ * @type {Record<string, string>}
+ */
+const WORDED_FLAGS = {
+  critical: 'AA', crit: 'AA', panic: 'AA', 'critical high': 'HH', 'critically high': 'HH', 'high panic': 'HH', 'panic high': 'HH',
+  'critical low': 'LL', 'critically low': 'LL', 'low panic': 'LL', 'panic low': 'LL', high: 'H', low: 'L', abnormal: 'A',
+  positive: 'POS', resistant: 'R', hh: 'HH', ll: 'LL', h: 'H', l: 'L',
+};
+
+/** @type {Record<string, string>} */
 const SNOMED_SEXES = { 248153007: 'male', 248152002: 'female' };
+
+/** @type {Record<string, string>} */
+const WORDED_SEXES = { m: 'male', male: 'male', f: 'female', female: 'female' };
 
 /** @type {(severities: Severity[]) => Severity} */
 export const worst = (severities) => severities.find((each) => each === 'critical') ?? severities.find(Boolean);
@@ -31,8 +56,20 @@ export function formatReferenceRange(range) {
 
 /** @type {(range: Json, patient: Json) => boolean} */
 function isForOtherSex(range, patient) {
-  const sexes = [...codesIn(range.appliesTo, SNOMED).map((code) => lookup(SNOMED_SEXES, code)), ...codesIn(range.appliesTo, `${HL7}administrative-gender`)].filter(Boolean);
+  const sexes = [...codesIn(range.appliesTo, SNOMED).map((code) => lookup(SNOMED_SEXES, code)), ...codesIn(range.appliesTo, `${HL7}administrative-gender`),
+    ...many(range.appliesTo).map((each) => lookup(WORDED_SEXES, formatConcept(each).toLowerCase()))].filter(Boolean);
   return sexes.length > 0 && ['male', 'female'].includes(patient?.gender) && !sexes.includes(patient.gender);
+}
+
+/**
+ * A range up to 17 years applies until the 18th birthday. Near a limit, the ranges on both sides apply.
+ *
+ * @type {(range: Json, result: Json, patient: Json) => boolean}
+ */
+function isForOtherAge({ age }, result, patient) {
+  if (!age || textOf(patient?.birthDate).length < 10) return false;
+  const lived = startOf(clinicalDate(result)) - startOf(patient.birthDate);
+  return lived < durationMillis(age.low) * MIN_SHARE_OF_UNIT || lived >= durationMillis({ ...age.high, value: age.high?.value + 1 });
 }
 
 /**
@@ -47,7 +84,8 @@ const listsAbnormalValues = (range) => codesIn(range.type, ...SYSTEMS).some((cod
  *
  * @type {(result: Json, patient: Json) => Json[]}
  */
-export const applicableRanges = (result, patient) => many(result.referenceRange).filter((range) => !isForOtherSex(range, patient) && !listsAbnormalValues(range));
+export const applicableRanges = (result, patient) => many(result.referenceRange)
+  .filter((range) => !isForOtherSex(range, patient) && !isForOtherAge(range, result, patient) && !listsAbnormalValues(range));
 
 /**
  * Returns a limit of a reference range as a number, or NaN if it cannot be compared with the quantity.
@@ -82,15 +120,25 @@ function rangeVerdict(result, patient) {
 }
 
 /**
+ * Returns the HL7 codes of a flag, or else the equivalents of its SNOMED CT codes or of its wording.
+ *
+ * @type {(concept: Json) => string[]}
+ */
+function flagCodes(concept) {
+  const known = codesIn(concept, ...SYSTEMS).filter((code) => lookup(terms.interpretations, code));
+  return known.length > 0 ? known : distinct([...codesIn(concept, SNOMED).map((code) => lookup(SNOMED_FLAGS, code)), lookup(WORDED_FLAGS, formatConcept(concept).toLowerCase())]);
+}
+
+/**
  * Interprets an Observation or one of its components.
  *
  * @type {(result: Json, patient: Json) => {text: string, severity: Severity}}
  */
 export function interpret(result, patient) {
   const concepts = many(result.interpretation);
-  const codes = codesIn(concepts, ...SYSTEMS);
+  const codes = concepts.flatMap(flagCodes);
   const texts = concepts.flatMap((concept) => {
-    const known = codesIn(concept, ...SYSTEMS).map((code) => lookup(terms.interpretations, code)).filter(Boolean);
+    const known = flagCodes(concept).map((code) => terms.interpretations[code]);
     return known.length > 0 ? known : formatConcept(concept);
   });
   /** @type {(list: string[]) => boolean} */

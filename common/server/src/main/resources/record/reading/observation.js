@@ -1,10 +1,10 @@
 // Reads an Observation, and groups the results of each test into a series.
 
-import { codesIn, formatChoice, formatConcept, formatMagnitude, formatPeriod, formatQuantity, formatReference, haveSameUnit, HL7, LOINC, SNOMED, systemOf } from './datatypes.js';
+import { codesIn, formatChoice, formatConcept, formatMagnitude, formatPeriod, formatQuantity, formatReference, haveSameUnit, HL7, isStated, LOINC, realCodings, SNOMED, systemOf } from './datatypes.js';
 import { formatReferenceRange, interpret, worst } from './interpretation.js';
 import { choice, distinct, join, many, textOf } from './json.js';
 import { clinicalDate, clinicalInstant, formatDateTime } from './time.js';
-import { referenceTitle } from './title.js';
+import { referenceTitle, resolve } from './title.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -13,6 +13,12 @@ import { terms } from './words.js';
 
 const SYSTOLIC = '8480-6';
 const DIASTOLIC = '8462-4';
+
+/** Epic adds this LOINC code to every vital sign. It does not identify a test. */
+const ANY_VITAL_SIGN = '8716-3';
+
+/** A result with such a focus, such as the stage of a tumor, is still about the patient. */
+const OWN_FOCUS_TYPES = ['Condition', 'Procedure', 'Observation', 'MedicationRequest', 'MedicationStatement', 'AllergyIntolerance'];
 
 /** The LOINC codes of FHIR's vital signs profiles, for Observations without a category. */
 const VITAL_SIGNS = ['85353-1', '9279-1', '8867-4', '2708-6', '59408-5', '8310-5', '8302-2', '9843-4', '29463-7', '39156-5', '85354-9', '55284-4', SYSTOLIC, DIASTOLIC];
@@ -76,6 +82,10 @@ export const formatReferenceRanges = (observation) => join('; ', [
 /** @type {(observation: Json) => string} */
 export const formatResultTime = (observation) => (observation.effectivePeriod ? formatPeriod(observation.effectivePeriod, formatDateTime) : formatDateTime(clinicalDate(observation)));
 
+/** @type {(observation: Json, context: Context) => boolean} */
+const isAboutPatient = (observation, context) => many(observation.focus).every((each) => (each.reference && each.reference === observation.subject?.reference)
+  || OWN_FOCUS_TYPES.includes(resolve(each, observation, context)?.resourceType ?? textOf(each.reference).split('/')[0]));
+
 /** @type {(observation: Json, context: Context) => Findings} */
 export function readObservation(observation, context) {
   const { text, severity } = interpretResult(observation, context.patient);
@@ -84,7 +94,7 @@ export function readObservation(observation, context) {
   return {
     group: categoryOf(observation),
     severity,
-    labels: [focus && terms.focus(focus), formatConcept(observation.bodySite)],
+    labels: [focus && (isAboutPatient(observation, context) ? terms.ownFocus : terms.focus)(focus), formatConcept(observation.bodySite)],
     details: [formatResult(observation), text, formatResultTime(observation), ranges && terms.referenceRange(ranges)],
   };
 }
@@ -96,14 +106,20 @@ export function readObservation(observation, context) {
  * @type {(observation: Json) => string}
  */
 function seriesKey(observation) {
-  const codings = many(observation.code?.coding).filter((each) => each.code && !/NullFlavor|data-absent-reason/.test(textOf(each.system)));
+  const codings = realCodings(observation.code).filter((each) => each.code && each.code !== ANY_VITAL_SIGN);
   const coding = codings.find((each) => systemOf(each) === LOINC) ?? codings.find((each) => systemOf(each) === SNOMED) ?? codings[0];
   const focus = many(observation.focus).map((each) => textOf(each.reference) || formatReference(each) || '?');
   return [coding ? `${systemOf(coding)}|${textOf(coding.code)}` : formatConcept(observation.code), focus, formatConcept(observation.bodySite)].join('\n');
 }
 
+/** @type {(result: Json) => boolean} */
+function hasValue(result) {
+  if (result.valueQuantity) return textOf(result.valueQuantity.value) !== '';
+  return result.valueCodeableConcept ? isStated(result.valueCodeableConcept) : Boolean(choice(result, 'value'));
+}
+
 /** @type {(observation: Json) => boolean} */
-const hasUsableValue = (observation) => observation.status !== 'cancelled' && [observation, ...many(observation.component)].some((each) => choice(each, 'value'));
+const hasUsableValue = (observation) => observation.status !== 'cancelled' && [observation, ...many(observation.component)].some(hasValue);
 
 /**
  * The results of one test.

@@ -47,10 +47,20 @@ import { readVisit } from './visit.js';
  * @property {string[]} notes the authors' comments
  */
 
+/**
+ * An order shows the day for which it is planned. The day on which a vaccination was recorded is not the day of the dose.
+ *
+ * @type {(resource: Json) => string}
+ */
+function formatDay(resource) {
+  const day = formatDate(resource.occurrenceDateTime ?? clinicalDate(resource));
+  return day && resource.resourceType === 'Immunization' && !resource.occurrenceDateTime ? terms.recordedOn(day) : day;
+}
+
 /** @type {(resource: Json) => string} */
 const formatWhen = (resource) => formatPeriod(resource.period ?? resource.performedPeriod ?? resource.occurrencePeriod ?? resource.effectivePeriod ?? resource.provision?.period)
   || textOf(resource.performedString ?? resource.occurrenceString) || (resource.occurrenceTiming && formatTiming(resource.occurrenceTiming))
-  || (resource.performedAge || resource.performedRange ? formatChoice(resource, 'performed') : formatDate(clinicalDate(resource)));
+  || (resource.performedAge || resource.performedRange ? formatChoice(resource, 'performed') : formatDay(resource));
 
 /** @type {(resource: Json) => Findings} */
 const readOther = (resource) => ({

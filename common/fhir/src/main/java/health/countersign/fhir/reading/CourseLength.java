@@ -39,7 +39,12 @@ final class CourseLength {
     static double durationInDays(JsonNode duration) {
         return text(duration, "comparator").startsWith(">")
                 ? OPEN_ENDED
-                : number(duration.path("value")) * DAYS.getOrDefault(timeUnitOf(duration), OPEN_ENDED);
+                : number(duration.path("value")) * unitInDays(duration);
+    }
+
+    /** Returns the length of a Duration's unit, or NaN if it is unknown. */
+    static double unitInDays(JsonNode duration) {
+        return DAYS.getOrDefault(timeUnitOf(duration), OPEN_ENDED);
     }
 
     private static double daysOf(JsonNode dosage) {

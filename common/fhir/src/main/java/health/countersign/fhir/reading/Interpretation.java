@@ -19,10 +19,12 @@ import static health.countersign.fhir.reading.Texts.texts;
 import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -34,28 +36,80 @@ record Interpretation(String description, Severity severity) {
             "H", "L", "HU", "LU", "H>", "L<", "A", ">", "<", "POS", "DET", "RR", "WR", "R", "NS", "SYN-R", "EX", "HX",
             "LX", "CAR");
     private static final Set<String> NORMAL = Set.of("N", "NEG", "ND", "NR", "S", "SYN-S");
-    private static final Map<String, String> SNOMED_SEXES = Map.of("248153007", "male", "248152002", "female");
+    private static final Map<String, String> SNOMED_FLAGS = Map.ofEntries(
+            Map.entry("281302008", "H"),
+            Map.entry("75540009", "H"),
+            Map.entry("281300000", "L"),
+            Map.entry("62482003", "L"),
+            Map.entry("263654008", "A"),
+            Map.entry("394844007", "A"),
+            Map.entry("281301001", "N"),
+            Map.entry("17621005", "N"),
+            Map.entry("10828004", "POS"),
+            Map.entry("260385009", "NEG"),
+            Map.entry("260373001", "DET"),
+            Map.entry("260415000", "ND"),
+            Map.entry("30714006", "R"),
+            Map.entry("131196009", "S"));
+
+    /** The words of uncoded flags. They can only raise a flag: an uncoded "normal" does not override the range. */
+    private static final Map<String, String> WORDED_FLAGS = Map.ofEntries(
+            Map.entry("critical", "AA"),
+            Map.entry("crit", "AA"),
+            Map.entry("panic", "AA"),
+            Map.entry("critical high", "HH"),
+            Map.entry("critically high", "HH"),
+            Map.entry("high panic", "HH"),
+            Map.entry("panic high", "HH"),
+            Map.entry("critical low", "LL"),
+            Map.entry("critically low", "LL"),
+            Map.entry("low panic", "LL"),
+            Map.entry("panic low", "LL"),
+            Map.entry("high", "H"),
+            Map.entry("low", "L"),
+            Map.entry("abnormal", "A"),
+            Map.entry("positive", "POS"),
+            Map.entry("resistant", "R"),
+            Map.entry("hh", "HH"),
+            Map.entry("ll", "LL"),
+            Map.entry("h", "H"),
+            Map.entry("l", "L"));
 
     /** Interprets an Observation together with its components. */
     static Interpretation of(JsonNode observation, JsonNode patient) {
         // The ranges of a fetus or a donor do not depend on the patient's sex.
-        String sex = when(!has(observation, "focus"), text(patient, "gender"));
-        Interpretation own = ofValue(observation, sex);
+        JsonNode subject = has(observation, "focus") ? MissingNode.getInstance() : patient;
+        Interpretation own = ofValue(observation, subject);
         List<String> descriptions = new ArrayList<>(List.of(own.description));
         Set<Severity> severities = EnumSet.of(own.severity);
         for (JsonNode component : many(observation, "component")) {
-            Interpretation part = ofValue(component, sex);
+            Interpretation part = ofValue(component, subject);
             descriptions.add(prefixed(enclosed("", formatConcept(component.path("code")), ": "), part.description));
             severities.add(part.severity);
         }
         return new Interpretation(join("; ", descriptions), Collections.min(severities));
     }
 
-    private static Interpretation ofValue(JsonNode result, String sex) {
-        List<String> codes = codesIn(result.path("interpretation"), SYSTEMS);
+    /** Returns the HL7 codes of a flag, or else the equivalents of its SNOMED CT codes or of its wording. */
+    private static List<String> flagCodes(JsonNode concept) {
+        List<String> known = texts(
+                codesIn(concept, SYSTEMS),
+                code -> when(!Terms.INTERPRETATIONS.find(code).isEmpty(), code));
+        if (!known.isEmpty()) {
+            return known;
+        }
+        String worded = WORDED_FLAGS.getOrDefault(formatConcept(concept).toLowerCase(Locale.ROOT), "");
+        return distinct(
+                concat(texts(codesIn(concept, SNOMED), code -> SNOMED_FLAGS.getOrDefault(code, "")), List.of(worded)));
+    }
+
+    private static Interpretation ofValue(JsonNode result, JsonNode subject) {
+        List<String> codes = new ArrayList<>();
         List<String> descriptions = new ArrayList<>();
         for (JsonNode concept : many(result, "interpretation")) {
-            List<String> known = texts(codesIn(concept, SYSTEMS), Terms.INTERPRETATIONS::find);
+            List<String> own = flagCodes(concept);
+            codes.addAll(own);
+            List<String> known = texts(own, Terms.INTERPRETATIONS::find);
             descriptions.addAll(known.isEmpty() ? List.of(formatConcept(concept)) : known);
         }
         Severity severity = Severity.NONE;
@@ -64,7 +118,7 @@ record Interpretation(String description, Severity severity) {
         } else if (codes.stream().anyMatch(ABNORMAL::contains)) {
             severity = Severity.ABNORMAL;
         } else if (codes.stream().noneMatch(NORMAL::contains)) {
-            String verdict = compareWithRanges(result, sex);
+            String verdict = compareWithRanges(result, subject);
             descriptions.add(verdict);
             severity = verdict.isEmpty() ? Severity.NONE : Severity.ABNORMAL;
         }
@@ -72,12 +126,12 @@ record Interpretation(String description, Severity severity) {
     }
 
     /** With several ranges, the value is flagged only if all of them agree. */
-    private static String compareWithRanges(JsonNode result, String sex) {
+    private static String compareWithRanges(JsonNode result, JsonNode subject) {
         JsonNode value = firstPresent(result, "valueQuantity/value", "valueInteger");
         List<String> verdicts = many(result, "referenceRange").stream()
                 .filter(range -> value.isNumber()
                         && (has(range, "low") || has(range, "high"))
-                        && !isForOtherSex(range, sex)
+                        && RangePopulation.canApply(range, result, subject)
                         && !listsAbnormalValues(range))
                 .map(range -> compare(value.doubleValue(), result.path("valueQuantity"), range))
                 .distinct()
@@ -89,14 +143,6 @@ record Interpretation(String description, Severity severity) {
     private static boolean listsAbnormalValues(JsonNode range) {
         return codesIn(range.path("type"), SYSTEMS).stream()
                 .anyMatch(code -> CRITICAL.contains(code) || ABNORMAL.contains(code));
-    }
-
-    private static boolean isForOtherSex(JsonNode range, String sex) {
-        JsonNode population = range.path("appliesTo");
-        List<String> sexes = concat(
-                texts(codesIn(population, SNOMED), code -> SNOMED_SEXES.getOrDefault(code, "")),
-                codesIn(population, HL7 + "administrative-gender"));
-        return !sexes.isEmpty() && SNOMED_SEXES.containsValue(sex) && !sexes.contains(sex);
     }
 
     /** A value such as "less than 5" lies outside a range only if every value that it stands for does. */

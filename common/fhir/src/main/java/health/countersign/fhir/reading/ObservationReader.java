@@ -38,6 +38,10 @@ final class ObservationReader {
             "85353-1", "9279-1", "8867-4", "2708-6", "59408-5", "8310-5", "8302-2", "9843-4", "29463-7", "39156-5",
             "85354-9", "55284-4", SYSTOLIC, DIASTOLIC);
 
+    /** A result with such a focus, such as the stage of a tumor, is still about the patient. */
+    private static final Set<String> OWN_FOCUS_TYPES = Set.of(
+            "Condition", "Procedure", "Observation", "MedicationRequest", "MedicationStatement", "AllergyIntolerance");
+
     private ObservationReader() {}
 
     static Findings read(JsonNode observation, ReadingContext context) {
@@ -49,13 +53,27 @@ final class ObservationReader {
                 categoryOf(observation),
                 interpretation.severity(),
                 List.of(
-                        enclosed("about ", join(", ", distinct(focus)), ", not the patient"),
+                        enclosed(
+                                "about ",
+                                join(", ", distinct(focus)),
+                                when(!isAboutPatient(observation, context), ", not the patient")),
                         formatConcept(observation.path("bodySite"))),
                 List.of(
                         formatResult(observation, context),
                         interpretation.description(),
                         formatTime(observation, context),
                         formatReferenceRanges(observation)));
+    }
+
+    private static boolean isAboutPatient(JsonNode observation, ReadingContext context) {
+        return many(observation, "focus").stream().allMatch(focus -> {
+            String address = text(focus, "reference");
+            String type = TitleReader.resolve(focus, observation, context)
+                    .map(target -> text(target, "resourceType"))
+                    .orElse(address.split("/", -1)[0]);
+            return OWN_FOCUS_TYPES.contains(type)
+                    || (!address.isEmpty() && address.equals(text(observation, "subject", "reference")));
+        });
     }
 
     private static Group categoryOf(JsonNode observation) {

@@ -12,6 +12,7 @@ import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.concat;
 import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.prefixed;
 import static health.countersign.fhir.reading.Texts.texts;
 import static health.countersign.fhir.reading.Texts.when;
 
@@ -107,6 +108,15 @@ public final class ResourceReader {
                         "provision/period")),
                 text(firstPresent(resource, "performedString", "occurrenceString")),
                 TimingFormatter.format(resource.path("occurrenceTiming"), context),
-                isAtAge ? formatChoice(resource, "performed", context) : formatDate(ClinicalTime.dateOf(resource)));
+                isAtAge ? formatChoice(resource, "performed", context) : formatDay(resource));
+    }
+
+    /** An order shows the day for which it is planned. The day on which a vaccination was recorded is not the day of the dose. */
+    private static String formatDay(JsonNode resource) {
+        String occurrence = text(resource, "occurrenceDateTime");
+        boolean isOnlyRecorded =
+                occurrence.isEmpty() && text(resource, "resourceType").equals("Immunization");
+        return prefixed(
+                when(isOnlyRecorded, "recorded "), formatDate(firstOf(occurrence, ClinicalTime.dateOf(resource))));
     }
 }

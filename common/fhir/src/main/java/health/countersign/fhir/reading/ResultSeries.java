@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,7 +34,8 @@ import java.util.stream.Stream;
  * @param severity the severity of that result
  */
 public record ResultSeries<T>(List<T> entries, T latest, Severity severity) {
-    private static final Pattern NO_CODE = Pattern.compile("NullFlavor|data-absent-reason");
+    /** Epic adds this LOINC code to every vital sign. It does not identify a test. */
+    private static final String ANY_VITAL_SIGN = "8716-3";
 
     /**
      * Groups Observations by test. Tests with a critical latest result come first, then abnormal ones, then the most
@@ -78,9 +78,9 @@ public record ResultSeries<T>(List<T> entries, T latest, Severity severity) {
      */
     private static List<String> keyOf(JsonNode observation) {
         List<String> codes = texts(
-                many(observation, "code", "coding"),
+                Codings.realCodings(observation.path("code")),
                 coding -> when(
-                        !NO_CODE.matcher(text(coding, "system")).find(),
+                        !text(coding, "code").equals(ANY_VITAL_SIGN),
                         prefixed(systemOf(coding) + "|", text(coding, "code"))));
         String test = Stream.of(LOINC + "|", SNOMED + "|", "")
                 .flatMap(system -> codes.stream().filter(code -> code.startsWith(system)))
@@ -94,6 +94,15 @@ public record ResultSeries<T>(List<T> entries, T latest, Severity severity) {
     private static boolean hasUsableValue(JsonNode observation) {
         return !text(observation, "status").equals("cancelled")
                 && concat(List.of(observation), many(observation, "component")).stream()
-                        .anyMatch(each -> Choice.of(each, "value").exists());
+                        .anyMatch(ResultSeries::hasValue);
+    }
+
+    private static boolean hasValue(JsonNode result) {
+        Choice value = Choice.of(result, "value");
+        return switch (value.type()) {
+            case "Quantity" -> !text(value.value(), "value").isEmpty();
+            case "CodeableConcept" -> DataTypeFormatter.isStated(value.value());
+            default -> value.exists();
+        };
     }
 }
