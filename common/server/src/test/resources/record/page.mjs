@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { mistaken, replace } from './change.js';
+import { differingValues } from './chart/alerts.js';
 import { claimRows, claimState } from './chart/billing.js';
 import { otherTypes } from './chart/lists.js';
 import { describeGaps } from './chart/notices.js';
@@ -325,4 +326,10 @@ test('an entry finds its original in either direction, and raw messages are in n
 test('an original is decoded in its own character set, or not at all', () => {
   const text = (contentType) => decodeText({ contentType, bytes: Uint8Array.of(0xfc, 13, 65) });
   assert.deepEqual(['x-application/hl7-v2+er7; charset=windows-1252', 'text/plain', 'application/pdf'].map(text), ['ü\nA', null, null]);
+});
+
+test('the banner lists each earlier resuscitation status that differs from the newest', () => {
+  const entries = [['Full code', '2026-12-04'], ['DNR', '2026-12-03'], ['Full code', '2026-12-02'], ['DNR', '2026-12-01']]
+    .map(([valueString, effectiveDateTime]) => ({ resource: { valueString, effectiveDateTime } }));
+  assert.deepEqual(differingValues(entries), ['DNR, Dec 3, 2026']);
 });

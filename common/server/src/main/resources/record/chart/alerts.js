@@ -5,6 +5,7 @@ import { name } from '../entry.js';
 import { mayRead } from '../permissions.js';
 import { ALERT_TYPES, isAlert } from '../reading/alert.js';
 import { distinct, join } from '../reading/json.js';
+import { formatResult, formatResultTime } from '../reading/observation.js';
 import { summarize } from '../reading/reading.js';
 import { isEnteredInError } from '../reading/status.js';
 import { group } from '../record.js';
@@ -75,13 +76,33 @@ function allergies(view) {
   ];
 }
 
+/**
+ * Returns the values that differ from the newest of several Observations, each with the last time at which it was recorded.
+ *
+ * @type {(entries: Entry[]) => string[]}
+ */
+export const differingValues = (entries) => firstOfEach(entries, (each) => formatResult(each.resource)).slice(1)
+  .map(({ resource }) => join(', ', [formatResult(resource), formatResultTime(resource)]));
+
+/**
+ * A status that is observed repeatedly is shown once, with its newest value. Earlier values that differ follow it, because
+ * the organization that recorded the newest one may not have known of them.
+ *
+ * @type {(entries: Entry[], view: View) => HTMLElement}
+ */
+function alertItem(entries, view) {
+  const item = warningItem(entries[0], view);
+  const differing = entries[0].type === 'Observation' ? differingValues(entries) : [];
+  if (differing.length > 0) item.append(' ', el('strong', {}, `(${labels.earlierStatusDiffers(differing.join('; '))})`));
+  return item;
+}
+
 /** @param {View} view */
 function flags(view) {
   const { record } = view;
   const all = withPending(view, ALERT_TYPES, (each) => isAlert(each.resource, record.now));
-  // A status that is observed repeatedly is shown once, with its newest value.
-  const shown = firstOfEach(all, (each) => join(' ', [record.title(each), each.type === 'Observation' && !each.awaiting ? '' : summarize(record.read(each))]));
-  return shown.length > 0 && el('div', { class: 'notice warning flags' }, el('h2', {}, labels.alerts), el('ul', {}, shown.map((each) => warningItem(each, view))));
+  const shown = [...group(all, (/** @type {Entry} */ each) => join(' ', [record.title(each), each.type === 'Observation' && !each.awaiting ? '' : summarize(record.read(each))])).values()];
+  return shown.length > 0 && el('div', { class: 'notice warning flags' }, el('h2', {}, labels.alerts), el('ul', {}, shown.map((entries) => alertItem(entries, view))));
 }
 
 /**

@@ -1,9 +1,10 @@
 // Finds the resources that belong in the patient banner: flags, advance directives and resuscitation status.
 
-import { codesIn, HL7, LOINC, SNOMED, systemOf } from './datatypes.js';
-import { lookup, many, textOf } from './json.js';
+import { codesIn, formatConcept, HL7, LOINC, SNOMED, systemOf } from './datatypes.js';
+import { distinct, lookup, many, textOf } from './json.js';
 import { isInactive } from './status.js';
 import { hasEnded } from './time.js';
+import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
 
@@ -16,6 +17,12 @@ const RESUSCITATION_CODES = {
   'http://hl7.org/fhir/sid/icd-10-cm': ['Z66'],
 };
 
+/** The SNOMED CT codes of cardiopulmonary resuscitation as a treatment. */
+const CPR = ['89666000', '439569004'];
+
+/** The exact texts of orders and results that state a resuscitation status under a local code. */
+const RESUSCITATION_TEXT = /^(dnr(\/dni)?|dna(cp)?r|do not (resuscitate|attempt resuscitation)|(code|resuscitation) status|full code)$/i;
+
 const ENDED_STATUSES = ['inactive', 'rejected', 'revoked', 'cancelled', 'entered-in-error'];
 
 /** The resource types that can be alerts. */
@@ -25,19 +32,51 @@ export const ALERT_TYPES = ['Flag', 'Consent', 'Condition', 'ServiceRequest', 'O
 const concernsResuscitation = (concepts) => concepts
   .some((concept) => many(concept?.coding).some((coding) => lookup(RESUSCITATION_CODES, systemOf(coding))?.includes(textOf(coding.code))));
 
+/** @type {(concepts: Json) => boolean} */
+const isCpr = (concepts) => codesIn(concepts, SNOMED).some((code) => CPR.includes(code));
+
+/** @type {(provision: Json) => Json[]} */
+const withNested = (provision) => many(provision).flatMap((each) => [each, ...withNested(each.provision)]);
+
+/**
+ * In a privacy consent, a code selects data to share and does not decide on a treatment.
+ *
+ * @type {(resource: Json) => boolean}
+ */
+const decidesOnCpr = (resource) => (resource.doNotPerform === true && isCpr(resource.code))
+  || (withNested(resource.provision).some((each) => isCpr(each.code) || concernsResuscitation(many(each.code)))
+    && !codesIn(resource.scope, `${HL7}consentscope`, '').some((scope) => ['patient-privacy', 'research'].includes(scope)));
+
+/** @type {(resource: Json) => boolean} */
+const statesResuscitationStatus = (resource) => concernsResuscitation([resource.code, resource.valueCodeableConcept])
+  || RESUSCITATION_TEXT.test(textOf(resource.code?.text ?? resource.code?.coding?.[0]?.display));
+
 /**
  * Returns whether a Consent is an advance directive. Such a Consent does not control access to the record.
  *
  * @type {(resource: Json) => boolean}
  */
 export const isAdvanceDirective = (resource) => resource.resourceType === 'Consent' && (codesIn(resource.scope, `${HL7}consentscope`, '').includes('adr')
-  || codesIn(resource.category, `${HL7}consentcategorycodes`).some((code) => DIRECTIVE_CATEGORIES.includes(code)) || concernsResuscitation(many(resource.category)));
+  || codesIn(resource.category, `${HL7}consentcategorycodes`).some((code) => DIRECTIVE_CATEGORIES.includes(code)) || concernsResuscitation(many(resource.category))
+  || decidesOnCpr(resource));
 
 /**
  * Returns whether a resource is an alert that has not ended.
  *
  * @type {(resource: Json, now: number) => boolean}
  */
-export const isAlert = (resource, now) => (resource.resourceType === 'Flag' || isAdvanceDirective(resource) || concernsResuscitation([resource.code, resource.valueCodeableConcept]))
+export const isAlert = (resource, now) => (resource.resourceType === 'Flag' || isAdvanceDirective(resource) || statesResuscitationStatus(resource) || decidesOnCpr(resource))
   && !ENDED_STATUSES.includes(resource.status) && !isInactive(resource)
   && !hasEnded(resource.period ?? resource.provision?.period ?? resource.occurrencePeriod ?? resource.effectivePeriod, now);
+
+/**
+ * Returns the treatments that an advance directive permits or refuses. A code such as "Not for resuscitation" is already a
+ * decision, and gets no prefix that could negate it.
+ *
+ * @type {(resource: Json) => string[]}
+ */
+export const directiveDecisions = (resource) => (isAdvanceDirective(resource) ? distinct(withNested(resource.provision).flatMap(({ type, code }) => many(code).map((concept) => {
+  const name = formatConcept(concept);
+  const decision = !concernsResuscitation([concept]) && !RESUSCITATION_TEXT.test(name) && lookup(terms.decisions, type);
+  return name && decision ? `${decision}: ${name}` : name;
+}))) : []);

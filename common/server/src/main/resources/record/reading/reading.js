@@ -1,6 +1,7 @@
 // Turns a FHIR resource into the text that a clinician reads. The Java package health.countersign.fhir.reading does the
 // same for `countersign card` and the patient summary. One table of examples tests both.
 
+import { directiveDecisions } from './alert.js';
 import { readAllergy } from './allergy.js';
 import { readClaim, readClaimResponse, readPayment } from './claim.js';
 import { readCondition } from './condition.js';
@@ -15,6 +16,7 @@ import { qualifiers } from './status.js';
 import { clinicalDate, formatDate } from './time.js';
 import { title } from './title.js';
 import { readVisit } from './visit.js';
+import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
 
@@ -64,6 +66,7 @@ const formatWhen = (resource) => formatPeriod(resource.period ?? resource.perfor
 
 /** @type {(resource: Json) => Findings} */
 const readOther = (resource) => ({
+  labels: directiveDecisions(resource),
   details: [
     formatConcepts(resource.statusReason),
     formatDosages(many(resource.dosageInstruction ?? resource.dosage)),

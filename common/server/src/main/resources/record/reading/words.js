@@ -111,6 +111,7 @@ const en = {
   }),
 
   directives: /** @type {Table} */ ({ dnr: 'Do not resuscitate', acd: 'Advance directive', polst: 'Orders for life-sustaining treatment', hcd: 'Health care directive' }),
+  decisions: /** @type {Table} */ ({ deny: 'refused', permit: 'permitted' }),
   attendanceUnknown: 'attendance not recorded',
   encounterClasses: /** @type {Table} */ ({
     AMB: 'Outpatient visit', EMER: 'Emergency visit', IMP: 'Inpatient stay', ACUTE: 'Inpatient stay', NONAC: 'Inpatient stay', HH: 'Home visit', VR: 'Virtual visit', OBSENC: 'Observation stay',
@@ -257,6 +258,7 @@ const de = {
   },
 
   directives: { dnr: 'Keine Reanimation', acd: 'Patientenverfügung', polst: 'Ärztliche Anordnung für den Notfall', hcd: 'Behandlungsverfügung' },
+  decisions: { deny: 'abgelehnt', permit: 'erlaubt' },
   attendanceUnknown: 'Teilnahme nicht erfasst',
   encounterClasses: {
     AMB: 'Ambulanter Besuch', EMER: 'Notfallbehandlung', IMP: 'Stationärer Aufenthalt', ACUTE: 'Stationärer Aufenthalt', NONAC: 'Stationärer Aufenthalt', HH: 'Hausbesuch',

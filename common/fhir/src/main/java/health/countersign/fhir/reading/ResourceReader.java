@@ -83,17 +83,21 @@ public final class ResourceReader {
     }
 
     private static Findings readOther(JsonNode resource, ReadingContext context) {
-        return Findings.of(
+        return new Findings(
                 Group.NONE,
-                "",
-                formatConcepts(resource.path("statusReason")),
-                DosageFormatter.format(DosageFormatter.dosagesOf(resource), context),
-                formatConcepts(resource.path("bodySite")),
-                text(resource, "description"),
-                formatConcepts(resource.path("conclusionCode")),
-                text(resource, "conclusion"),
-                when(text(resource, "resourceType").equals("Procedure"), formatConcept(resource.path("outcome"))),
-                formatOccurrence(resource, context));
+                Severity.NONE,
+                Alerts.directiveDecisions(resource),
+                List.of(
+                        formatConcepts(resource.path("statusReason")),
+                        DosageFormatter.format(DosageFormatter.dosagesOf(resource), context),
+                        formatConcepts(resource.path("bodySite")),
+                        text(resource, "description"),
+                        formatConcepts(resource.path("conclusionCode")),
+                        text(resource, "conclusion"),
+                        when(
+                                text(resource, "resourceType").equals("Procedure"),
+                                formatConcept(resource.path("outcome"))),
+                        formatOccurrence(resource, context)));
     }
 
     private static String formatOccurrence(JsonNode resource, ReadingContext context) {
@@ -111,7 +115,7 @@ public final class ResourceReader {
                 isAtAge ? formatChoice(resource, "performed", context) : formatDay(resource));
     }
 
-    /** An order shows the day for which it is planned. The day on which a vaccination was recorded is not the day of the dose. */
+    /** An order shows its planned day. The day on which a vaccination was recorded is not the day of the dose. */
     private static String formatDay(JsonNode resource) {
         String occurrence = text(resource, "occurrenceDateTime");
         boolean isOnlyRecorded =

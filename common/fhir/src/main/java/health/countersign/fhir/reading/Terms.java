@@ -21,6 +21,7 @@ enum Terms {
     CRITICALITIES("criticalities"),
     INTERPRETATIONS("interpretations"),
     DIRECTIVES("directives"),
+    DECISIONS("decisions"),
     ENCOUNTER_CLASSES("encounterClasses"),
     CLAIM_USES("claimUses"),
     CODES("codes"),

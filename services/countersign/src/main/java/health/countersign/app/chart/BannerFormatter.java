@@ -57,15 +57,33 @@ record BannerFormatter(PatientChart chart, TwoColumnLayout layout, SectionWriter
         }
     }
 
-    /** A status that is observed repeatedly is shown once, with its newest value. */
+    /** A status that is observed repeatedly is shown once, with its newest value and any earlier values that differ. */
     private void writeAlerts() {
+        List<ChartEntry> all = withPending(chart::isAlert);
         Set<String> observed = new HashSet<>();
-        List<ChartEntry> alerts = withPending(chart::isAlert).stream()
-                .filter(entry -> !entry.type().equals("Observation")
-                        || entry.node().has("awaiting")
-                        || observed.add(entry.title()))
+        List<ChartEntry> alerts = all.stream()
+                .filter(entry -> !isCommittedObservation(entry) || observed.add(entry.title()))
                 .toList();
-        sections.writeIfAny("ALERTS", alerts, SectionWriter.NO_LIMIT);
+        if (!alerts.isEmpty()) {
+            sections.write("ALERTS", alerts, entry -> concat(sections.describe(entry), differingValues(entry, all)));
+        }
+    }
+
+    private static List<String> differingValues(ChartEntry newest, List<ChartEntry> alerts) {
+        if (!isCommittedObservation(newest)) {
+            return List.of();
+        }
+        Set<String> values = new HashSet<>();
+        return alerts.stream()
+                .filter(entry -> isCommittedObservation(entry) && entry.title().equals(newest.title()))
+                .filter(entry -> values.add(entry.reading().details().get(0)))
+                .skip(1)
+                .map(entry -> "earlier entry differs: " + entry.summary())
+                .toList();
+    }
+
+    private static boolean isCommittedObservation(ChartEntry entry) {
+        return entry.type().equals("Observation") && !entry.node().has("awaiting");
     }
 
     /** If the record might be incomplete, a statement such as "No known allergies" gets a warning. */

@@ -63,7 +63,7 @@ record SectionWriter(PatientChart chart, TwoColumnLayout layout, boolean showAll
         }
     }
 
-    private List<String> describe(ChartEntry entry) {
+    List<String> describe(ChartEntry entry) {
         return List.of(
                 join(" · ", entry.summary(), when(entry.node().has("awaiting"), chart.pendingStatus(entry.node()))));
     }

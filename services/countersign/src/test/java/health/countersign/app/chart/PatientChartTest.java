@@ -77,6 +77,21 @@ class PatientChartTest {
     }
 
     @Test
+    void alertListsEarlierResuscitationStatusThatDiffers() {
+        String status = """
+    {"status": "final", "code": {"text": "Code status"}, "valueString": "%s", "effectiveDateTime": "%s"}\
+    """;
+        medical(List.of(
+                entry("Observation", "a", status.formatted("Full code", "2026-12-03")),
+                entry("Observation", "b", status.formatted("Full code", "2026-12-02")),
+                entry("Observation", "c", status.formatted("DNR", "2026-12-01"))));
+
+        assertThat(render(false))
+                .contains("Code status Full code · Dec 3, 2026\n earlier entry differs: DNR · Dec 1, 2026")
+                .containsOnlyOnce("differs");
+    }
+
+    @Test
     void medicationIsCurrentOnItsLastDay() {
         Map<String, Boolean> isCurrent = Map.of(
                 "2026-12-26", true, "2026-12-26T23:00:00Z", true, "2026-12", true, "2020-01-31", false, "2020", false);
