@@ -100,7 +100,7 @@ class ChartPageIT extends MemberApiTestBase {
 
         Locator trend = record.section("Results", "Trend");
         assertThat(trend.locator("tbody tr"))
-                .containsText(new String[] {"1.9 mg/dL", "354 µmol/L", "1 mg/dL", "0.9 mg/dL", "0.8 mg/dL"});
+                .containsText(new String[] {"1.9 mg/dL", "354 µmol/L", "1.0 mg/dL", "0.9 mg/dL", "0.8 mg/dL"});
         assertThat(trend.locator("tbody tr").nth(1)).containsText("Dec 20, 2026");
         assertThat(trend.locator("canvas")).isVisible();
         assertThat(trend.locator("figcaption")).containsText("reference range 0.6–1.1 mg/dL");
