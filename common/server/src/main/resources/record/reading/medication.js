@@ -18,6 +18,9 @@ const ENDED_STATUSES = ['completed', 'stopped', 'cancelled', 'entered-in-error']
 /** An order does not say when the patient started, so a course that should have ended stays visible for this long. */
 const LATE_START_MILLIS = 90 * DAY_MILLIS;
 
+/** A smaller supply indicates a short course. A larger one is usually renewed without a new entry. */
+const LONG_TERM_SUPPLY_MILLIS = 28 * DAY_MILLIS;
+
 const R5 = 'http://hl7.org/fhir/5.0/StructureDefinition/extension-';
 const NICTIZ = 'http://nictiz.nl/fhir/StructureDefinition/';
 
@@ -68,8 +71,8 @@ function schedule(resource, now) {
   if (end <= now) return end + LATE_START_MILLIS <= now ? { group: 'past', label: terms.courseEnded } : { group: 'uncertain', label: terms.courseProbablyEnded };
   if (hasEnded(validity, now)) return { group: 'uncertain', label: terms.prescriptionExpired(formatDate(validity.end)) };
   if (dosagesOf(resource).length > 0 && dosagesOf(resource).every((dosage) => hasOnlyPastDates(dosage.timing, now))) return { group: 'uncertain', label: terms.courseProbablyEnded };
-  const supplyEnd = endOf(start) + durationMillis(resource.dispenseRequest?.expectedSupplyDuration) * fills;
-  return supplyEnd + LATE_START_MILLIS <= now ? { group: 'uncertain', label: terms.supplyProbablyEnded } : undefined;
+  const supply = durationMillis(resource.dispenseRequest?.expectedSupplyDuration) * fills;
+  return supply < LONG_TERM_SUPPLY_MILLIS && endOf(start) + supply + LATE_START_MILLIS <= now ? { group: 'uncertain', label: terms.supplyProbablyEnded } : undefined;
 }
 
 /** @type {(resource: Json, context: Context) => {group: Findings['group'], label?: string}} */

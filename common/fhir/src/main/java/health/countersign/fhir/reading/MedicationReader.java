@@ -27,6 +27,9 @@ final class MedicationReader {
     /** An order does not say when the patient started, so a course that should have ended stays visible this long. */
     private static final int LATE_START_DAYS = 90;
 
+    /** A smaller supply indicates a short course. A larger one is usually renewed without a new entry. */
+    private static final int LONG_TERM_SUPPLY_DAYS = 28;
+
     private static final double DAY_MILLIS = 86_400_000;
 
     private record Classification(Group group, String label) {}
@@ -118,7 +121,11 @@ final class MedicationReader {
     private static Optional<Classification> classifyByDuration(
             JsonNode resource, String start, ReadingContext context) {
         List<JsonNode> dosages = DosageFormatter.dosagesOf(resource);
-        double overdue = daysSinceEnd(resource, start, CourseLength.inDays(dosages), context);
+        // A refill can repeat a course.
+        double fills =
+                1 + at(resource, "dispenseRequest", "numberOfRepeatsAllowed").asDouble(0);
+        double elapsed = daysSince(start, context);
+        double overdue = elapsed - fills * CourseLength.inDays(dosages);
         if (overdue >= 0) {
             return Optional.of(
                     overdue >= LATE_START_DAYS
@@ -126,14 +133,14 @@ final class MedicationReader {
                             : new Classification(Group.UNCERTAIN, "course probably ended"));
         }
         JsonNode validity = at(resource, "dispenseRequest", "validityPeriod");
-        double supply = CourseLength.durationInDays(at(resource, "dispenseRequest", "expectedSupplyDuration"));
+        double supply = fills * CourseLength.durationInDays(at(resource, "dispenseRequest", "expectedSupplyDuration"));
         String doubt = firstOf(
                 when(context.hasEnded(validity), "prescription expired " + formatDate(text(validity, "end"))),
                 when(
                         !dosages.isEmpty()
                                 && dosages.stream().allMatch(each -> hasOnlyPastDates(each.path("timing"), context)),
                         "course probably ended"),
-                when(daysSinceEnd(resource, start, supply, context) >= LATE_START_DAYS, "supply probably used up"));
+                when(supply < LONG_TERM_SUPPLY_DAYS && elapsed - supply >= LATE_START_DAYS, "supply probably used up"));
         return doubt.isEmpty() ? Optional.empty() : Optional.of(new Classification(Group.UNCERTAIN, doubt));
     }
 
@@ -155,16 +162,12 @@ final class MedicationReader {
                 .orElse("");
     }
 
-    /** Returns a negative number for a running course, and NaN if its start or its length is unknown. */
-    private static double daysSinceEnd(JsonNode resource, String start, double daysPerFill, ReadingContext context) {
-        // A refill can repeat a course.
-        double courses =
-                1 + at(resource, "dispenseRequest", "numberOfRepeatsAllowed").asDouble(0);
-        double elapsed = FhirDate.parse(start)
+    /** Returns the days since the end of a FHIR date, or NaN if it is not a date. */
+    private static double daysSince(String start, ReadingContext context) {
+        return FhirDate.parse(start)
                 .map(date -> Duration.between(date.end(context.zone()), context.now())
                                 .toMillis()
                         / DAY_MILLIS)
                 .orElse(Double.NaN);
-        return elapsed - courses * daysPerFill;
     }
 }
