@@ -39,6 +39,7 @@ export function readAllergy(allergy, context) {
   const reactions = distinct(many(allergy.reaction).map((reaction) => formatReaction(reaction, title(allergy, context))));
   // A recorded reaction or an unknown modifier contradicts the statement that there is no allergy.
   const isContradicted = many(allergy.reaction).some((reaction) => reaction.substance || reaction.severity) || allergy.criticality === 'high' || modifiers(allergy).length > 0;
+  const wording = textOf(allergy.code?.text).trim();
   const isAbsence = statesAbsence(allergy) && !isContradicted;
   const group = (isInactive(allergy) && 'past') || (isAbsence ? 'absent' : 'current');
   return {
@@ -46,6 +47,8 @@ export function readAllergy(allergy, context) {
     severity: group === 'current' && (allergy.criticality === 'high' || many(allergy.reaction).some((reaction) => reaction.severity === 'severe')) ? 'critical' : undefined,
     labels: [allergy.type === 'intolerance' && terms.intolerance],
     details: [
+      // The title is the standard statement, but the author's text can restrict it.
+      absenceStatement(allergy.code) && !ABSENCE_TEXT.test(wording) && wording !== absenceStatement(allergy.code) && wording,
       hasNoExposureRisk(allergy) && terms.noExposureRisk,
       reactions.join('; '),
       !isAbsence && (lookup(terms.criticalities, allergy.criticality) ?? textOf(allergy.criticality)),

@@ -44,12 +44,24 @@ final class AllergyReader {
                 group == Group.CURRENT && isHighRisk(allergy) ? Severity.CRITICAL : Severity.NONE,
                 List.of(when(text(allergy, "type").equals("intolerance"), "intolerance")),
                 List.of(
+                        ownWording(allergy.path("code")),
                         when(hasNoExposureRisk(allergy), "no known risk of a reaction"),
                         join(
                                 "; ",
                                 distinct(texts(
                                         many(allergy, "reaction"), reaction -> formatReaction(reaction, allergen)))),
                         when(!isAbsence, Terms.CRITICALITIES.termOrCode(text(allergy, "criticality")))));
+    }
+
+    /** The title of an absence is the standard statement, but the author's text can restrict it. */
+    private static String ownWording(JsonNode code) {
+        String statement = StatusReader.absenceStatement(code);
+        String wording = text(code, "text").strip();
+        return when(
+                !statement.isEmpty()
+                        && !wording.equals(statement)
+                        && !ABSENCE_TEXT.matcher(wording).matches(),
+                wording);
     }
 
     static String allergenWithoutCode(JsonNode allergy) {
