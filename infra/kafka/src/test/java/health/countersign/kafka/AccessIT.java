@@ -2,6 +2,7 @@ package health.countersign.kafka;
 
 import static health.countersign.kafka.ThreeBrokerClusterExtension.north;
 import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -33,6 +34,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
@@ -246,11 +248,11 @@ class AccessIT {
         await(AccessRights.apply(brokers.vertx(), operator, withGuest, Set.of("guest")));
         var record = tick(Topic.SEALS);
         try (var producer = brokers.producer(guest, Map.of())) {
-            producer.send(record).get();
+            awaitAccepted(producer, record);
 
             await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of()));
 
-            assertRefused(() -> producer.send(record).get());
+            eventually(() -> assertRefused(() -> producer.send(record).get()));
         }
     }
 
@@ -265,16 +267,22 @@ class AccessIT {
             admin.deleteAcls(List.of(new AclBindingFilter(ResourcePatternFilter.ANY, all)))
                     .all()
                     .get();
+            eventually(() -> assertRefused(() -> producer.send(record).get()));
 
             await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of()));
             assertRefused(() -> producer.send(record).get());
 
             await(AccessRights.apply(
                     brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of(south.name())));
-            await().atMost(ThreeBrokerClusterExtension.TIMEOUT)
-                    .ignoreExceptions()
-                    .until(() -> producer.send(record).get().hasOffset());
+            awaitAccepted(producer, record);
         }
+    }
+
+    /** Sends a record until the broker has applied the new ACLs that allow it. */
+    private static void awaitAccepted(Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
+        await().atMost(ThreeBrokerClusterExtension.TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> producer.send(record).get().hasOffset());
     }
 
     private static void assertRefused(ThrowingCallable call) {

@@ -18,12 +18,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.commons.io.file.PathUtils;
 import org.apache.commons.io.function.Uncheck;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -68,11 +77,32 @@ final class ThreeBrokerClusterExtension implements ParameterResolver, AutoClosea
         try {
             await(Topics.create(vertx, settings(KafkaCluster.OPERATOR), LANES));
             await(AccessRights.apply(vertx, settings(KafkaCluster.OPERATOR), PLAN, Set.of()));
+            awaitAcls();
         } catch (RuntimeException | Error e) { // Kill the broker processes, which would otherwise outlive this JVM.
             cluster.brokers().forEach(cluster::kill);
             throw e;
         }
         return this;
+    }
+
+    /**
+     * Waits until the ACLs are in effect. The controller and each broker apply them only after their creation was
+     * acknowledged. The controller authorizes the creation of a topic, and a partition's leader the listing of its
+     * offsets.
+     */
+    private void awaitAcls() {
+        NewTopic own = new NewTopic(AccessPlan.subscriptions(MemberSigningFixture.NORTH.value()), 1, (short) 1);
+        Map<TopicPartition, OffsetSpec> partitions = AccessPlan.reads(Component.NOTIFICATION).stream()
+                .flatMap(topic -> IntStream.range(0, LANES).mapToObj(lane -> new TopicPartition(topic.wire(), lane)))
+                .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
+        try (Admin admin = Admin.create(cluster.properties(north(Component.NOTIFICATION)))) {
+            Awaitility.await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+                admin.createTopics(List.of(own), new CreateTopicsOptions().validateOnly(true))
+                        .all()
+                        .get();
+                admin.listOffsets(partitions).all().get();
+            });
+        }
     }
 
     KafkaCluster cluster() {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,18 +30,13 @@ import org.slf4j.LoggerFactory;
 
 /** Creates missing topics, and fails if existing topics are misconfigured. */
 public final class Topics {
-    private static final int MAX_RETRIES = 150;
-    private static final long RETRY_MILLIS = 200;
     private static final Logger LOG = LoggerFactory.getLogger(Topics.class);
 
-    private final Vertx vertx;
     private final KafkaAdmin admin;
     private List<TopicSpec> plan;
 
-    private Topics(Vertx vertx, KafkaAdmin admin, List<TopicSpec> plan) {
-        this.vertx = vertx;
+    private Topics(KafkaAdmin admin, List<TopicSpec> plan) {
         this.admin = admin;
-
         this.plan = plan;
     }
 
@@ -57,8 +51,8 @@ public final class Topics {
      */
     public static Future<Void> create(Vertx vertx, KafkaSettings settings, int lanes) {
         return KafkaAdmin.with(vertx, settings, admin -> {
-                    Topics topics = new Topics(vertx, admin, TopicSpec.of(settings, lanes));
-                    return topics.createMissing().compose(v -> topics.settle(MAX_RETRIES));
+                    Topics topics = new Topics(admin, TopicSpec.of(settings, lanes));
+                    return topics.createMissing().compose(v -> admin.retryWhileTopicIsNew(topics::check));
                 })
                 .recover(failure -> Future.failedFuture(KafkaAccessDenial.of(failure, settings)
                         .<Throwable>map(denial -> new IllegalStateException(denial.sentence(), failure))
@@ -149,20 +143,6 @@ public final class Topics {
     private static NewTopic described(TopicSpec topic) {
         Optional<Short> replicas = topic.replicas().map(Integer::shortValue);
         return new NewTopic(topic.topic().wire(), Optional.of(topic.partitions()), replicas).configs(topic.config());
-    }
-
-    /**
-     * Checks the topics with retries, because a new topic is not immediately known to all brokers and has no leaders at
-     * first.
-     */
-    private Future<Void> settle(int retries) {
-        return check().recover(failure -> {
-            boolean early = failure instanceof UnknownTopicOrPartitionException
-                    || failure instanceof LeaderNotAvailableException;
-            return early && retries > 0
-                    ? vertx.timer(RETRY_MILLIS, TimeUnit.MILLISECONDS).compose(v -> settle(retries - 1))
-                    : Future.failedFuture(failure);
-        });
     }
 
     private Future<Void> check() {

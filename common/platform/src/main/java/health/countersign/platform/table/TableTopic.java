@@ -37,7 +37,9 @@ record TableTopic(KafkaAdmin admin, String name) {
                 Optional.of(settings.replication()).filter(count -> count > 0).map(Integer::shortValue);
         NewTopic topic = new NewTopic(name, Optional.of(1), replicas).configs(config);
         return admin.call(kafka -> kafka.createTopics(List.of(topic)).all())
-                .recover(failure -> failure instanceof TopicExistsException ? check() : Future.failedFuture(failure));
+                .recover(failure -> failure instanceof TopicExistsException
+                        ? admin.retryWhileTopicIsNew(this::check)
+                        : Future.failedFuture(failure));
     }
 
     private Future<Void> check() {
@@ -52,8 +54,9 @@ record TableTopic(KafkaAdmin admin, String name) {
 
     /** Returns the offset after the last record, including records of open transactions. */
     Future<Long> endOffset() {
-        return admin.call(kafka -> kafka.listOffsets(Map.of(partition(), OffsetSpec.latest()))
-                        .partitionResult(partition()))
+        return admin.retryWhileTopicIsNew(() ->
+                        admin.call(kafka -> kafka.listOffsets(Map.of(partition(), OffsetSpec.latest()))
+                                .partitionResult(partition())))
                 .map(ListOffsetsResultInfo::offset);
     }
 }
