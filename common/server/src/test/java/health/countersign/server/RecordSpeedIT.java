@@ -37,12 +37,15 @@ class RecordSpeedIT extends MemberApiTestBase {
             String card = record(entries);
             List<Long> times = new ArrayList<>();
             try (Chromium chromium = Chromium.start()) {
-                Page page = chromium.page(Chromium.WIDE);
                 String address = "http://127.0.0.1:%d/record/".formatted(consortium.port("hospital-a"));
-                page.navigate(address + "#token=" + consortium.token("hospital-a"));
-                page.getByRole(AriaRole.SEARCHBOX).waitFor(); // The page must load once to store the token.
+                String token = "#token=" + consortium.token("hospital-a");
+                try (Page other = chromium.page(Chromium.WIDE)) { // This session lets the browser finish its startup.
+                    other.navigate(address + token);
+                    other.getByRole(AriaRole.SEARCHBOX).waitFor();
+                }
+                Page page = chromium.page(Chromium.WIDE); // A new session has an empty cache.
                 for (int round = 0; round < ROUNDS; round++) {
-                    page.navigate(address + "?card=" + card);
+                    page.navigate(address + "?card=" + card + (round == 0 ? token : ""));
                     Number millis = (Number)
                             page.waitForFunction(SHOWN, null, new Page.WaitForFunctionOptions().setTimeout((double)
                                                     TIMEOUT.toMillis()))

@@ -50,6 +50,6 @@ public final class WebJarReader {
         WebFile script = read(path);
         Buffer module =
                 Buffer.buffer(COMMON_JS_PROLOGUE).appendBuffer(script.bytes()).appendString(COMMON_JS_EPILOGUE);
-        return new WebFile(script.type(), module, script.connectSources());
+        return WebFile.of(path, module);
     }
 }

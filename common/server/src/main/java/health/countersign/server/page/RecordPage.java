@@ -23,13 +23,7 @@ public final class RecordPage {
     private static final String EMERGENCY_SCOPE = "emergency:request";
 
     /** The static files of the patient record web page. All services in one JVM share them. */
-    static final WebPage FILES = WebPage.read("/record/")
-            .with("js-sha256.js", WebJarReader.of(NPM, "js-sha256").readAsModule("src/sha256.js"))
-            .with("js-sha3.js", WebJarReader.of(NPM, "js-sha3").readAsModule("src/sha3.js"))
-            .with("uplot.js", WebJarReader.of(NPM, "uplot").read("dist/uPlot.esm.js"))
-            .with("uplot.css", WebJarReader.of(NPM, "uplot").read("dist/uPlot.min.css"))
-            .with("reading/r4.txt", WebFile.read("/health/countersign/fhir/r4.txt"))
-            .with("qr-creator.js", WebJarReader.of(NPM, "qr-creator").read("dist/qr-creator.es6.min.js"));
+    static final WebPage FILES = readFiles();
 
     private final WebPage files;
     private final JsonObject settings;
@@ -47,6 +41,18 @@ public final class RecordPage {
         this.settings = new JsonObject()
                 .put("organization", organization.value())
                 .put("signIn", signIn.map(BrowserSignInConfiguration::toJson).orElseGet(JsonObject::new));
+    }
+
+    private static WebPage readFiles() {
+        WebPage own = WebPage.read("/record/");
+        WebPage all = own.with("js-sha256.js", WebJarReader.of(NPM, "js-sha256").readAsModule("src/sha256.js"))
+                .with("js-sha3.js", WebJarReader.of(NPM, "js-sha3").readAsModule("src/sha3.js"))
+                .with("uplot.js", WebJarReader.of(NPM, "uplot").read("dist/uPlot.esm.js"))
+                .with("uplot.css", WebJarReader.of(NPM, "uplot").read("dist/uPlot.min.css"))
+                .with("reading/r4.txt", WebFile.read("/health/countersign/fhir/r4.txt"))
+                .with("qr-creator.js", WebJarReader.of(NPM, "qr-creator").read("dist/qr-creator.es6.min.js"));
+        return all.with("app.js", PageBundler.scripts(own.files(), "app.js"))
+                .with("app.css", PageBundler.styles(all.files(), "app.css"));
     }
 
     /**

@@ -48,8 +48,28 @@ class RecordPageTest {
     void servesEveryReferencedFile(Vertx vertx) throws Exception {
         serve(vertx, Optional.empty());
 
-        assertThat(files().keySet()).contains("style.css", "colors.css", "verify.js", "words.js");
+        assertThat(files().keySet()).contains("app.css", "app.js", "verify.js", "words.js", "uplot.js");
+        assertThat(get("/record/app.css").bodyAsString())
+                .contains(
+                        get("/record/colors.css").bodyAsString(),
+                        get("/record/style.css").bodyAsString());
         assertThat(await(client.get("/record/nothing.js").send()).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void sendsFileAgainOnlyIfBrowserHasAnotherVersion(Vertx vertx) throws Exception {
+        serve(vertx, Optional.empty());
+        String etag = get("/record/app.js").getHeader("etag");
+
+        HttpResponse<Buffer> unchanged = await(client.get("/record/app.js")
+                .putHeader("if-none-match", "W/" + etag)
+                .send());
+        HttpResponse<Buffer> other = await(
+                client.get("/record/app.css").putHeader("if-none-match", etag).send());
+
+        assertThat(unchanged.statusCode()).isEqualTo(304);
+        assertThat(unchanged.getHeader("content-security-policy")).contains("script-src 'self';");
+        assertThat(other.statusCode()).isEqualTo(200);
     }
 
     @Test
