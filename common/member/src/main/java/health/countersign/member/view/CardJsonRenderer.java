@@ -96,21 +96,19 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
         CommittedChangeTable changes = new CommittedChangeTable(session);
         Map<ChangeId, CommittedChangeTable.Receipt> receipts = changes.receipts(card);
         Map<ChangeId, Instant> times = new ProposalTable(session).appendTimes(card);
-        List<EntryVersion> entries = new EntryTable(session)
-                .current(card).stream()
-                        .filter(entry -> allows(access, card, entry))
-                        .toList();
+        List<EntryVersion> entries = allowedEntries(access, card);
+        Map<ChangeId, ObjectNode> changeFields = new HashMap<>();
         Map<String, ObjectNode> claims = claimFields(access, card, entries);
         for (EntryVersion entry : entries) {
             ObjectNode node = ((ArrayNode) sections.path(entry.section().wire()).path("entries")).addObject();
             node.put("type", entry.type());
             node.put("id", entry.id());
-            node.put("version", entry.change().hex());
-            ProposalStatusRenderer.putTime(node, Optional.ofNullable(times.get(entry.change())));
             CommittedChangeTable.Receipt receipt = receipts.get(entry.change());
+            node.setAll(changeFields.computeIfAbsent(
+                    entry.change(),
+                    change -> changeFields(
+                            change, Optional.ofNullable(times.get(change)), Optional.ofNullable(receipt))));
             if (receipt != null) {
-                node.put("author", receipt.author().value());
-                node.set("receipt", ProposalStatusRenderer.receipt(receipt.position()));
                 Supplier<Header> header = () ->
                         changes.find(entry.change()).orElseThrow().evidence().header();
                 node.set("remarks", remarks.of(entry.change(), header, receipt.approvals(), entry.position()));
@@ -130,6 +128,26 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
             }
             node.putRawValue("resource", raw(entry.body()));
         }
+    }
+
+    /** Returns the fields that all entries of a change have in common. The entries share them to save memory. */
+    private static ObjectNode changeFields(
+            ChangeId change, Optional<Instant> time, Optional<CommittedChangeTable.Receipt> receipt) {
+        ObjectNode fields = JSON.objectNode().put("version", change.hex());
+        ProposalStatusRenderer.putTime(fields, time);
+        receipt.ifPresent(committed -> fields.put("author", committed.author().value())
+                .set("receipt", ProposalStatusRenderer.receipt(committed.position())));
+        return fields;
+    }
+
+    private static List<EntryVersion> allowedEntries(ResourceAccessPolicy access, CardId card) {
+        Map<String, Boolean> allowsWholeType = new HashMap<>();
+        return new EntryTable(access.session())
+                .current(card).stream()
+                        .filter(entry ->
+                                allowsWholeType.computeIfAbsent(entry.type(), type -> access.allowsAll(type, card))
+                                        || allows(access, card, entry))
+                        .toList();
     }
 
     private static boolean allows(ResourceAccessPolicy access, CardId card, EntryVersion entry) {

@@ -59,6 +59,9 @@ final class UnconfirmedEntryRenderer {
      */
     void addTo(
             Map<Section, ArrayNode> lists, CardId card, ApprovalRemarkRenderer remarks, ResourceAccessPolicy access) {
+        if (proposals.isEmpty()) {
+            return;
+        }
         Map<String, Long> newest = new EntryTable(session).currentOrdinals(card);
         ChangeEntryReader entries = new ChangeEntryReader(self, session);
         List<ProposalWithEntries> all = proposals.stream()
