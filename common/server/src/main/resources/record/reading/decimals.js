@@ -5,8 +5,8 @@
 /** A symbol survives a copy of its object, and is left out of JSON and of the list of elements. */
 const DECIMAL_PLACES = Symbol('decimal places');
 
-/** The pattern cannot match inside a string, where quotation marks are escaped. */
-const VALUE_WITH_TRAILING_ZERO = /([{,]\s*"value"\s*:\s*)(-?\d+\.\d{0,19}0)(?=\s*[,}])/g;
+/** The pattern cannot match inside a string, where quotation marks are escaped. It starts with the name, which is faster to find. */
+const VALUE_WITH_TRAILING_ZERO = /("value"(?<=[{,]\s*"value")\s*:\s*)(-?\d+\.\d{0,19}0)(?=\s*[,}])/g;
 
 /** @type {(element: Json, marker: string) => void} */
 function restoreNumbers(element, marker) {
@@ -40,3 +40,10 @@ export function parseWithPrecision(json) {
  * @type {(quantity: Json) => number | undefined}
  */
 export const decimalPlaces = (quantity) => quantity?.[DECIMAL_PLACES];
+
+/**
+ * Returns a copy whose quantities have no trailing zeros. A dose of 5.0 mg is easily misread as 50 mg.
+ *
+ * @type {(element: Json) => Json}
+ */
+export const withoutTrailingZeros = (element) => structuredClone(element);

@@ -1,6 +1,7 @@
 // Formats the data types Dosage and Timing, and computes how long a course of medication lasts.
 
 import { formatConcept, formatConcepts, formatDuration, formatMagnitude, formatNumber, formatPeriod, formatQuantity, formatRange, formatRatio, formatUnit, codesIn, HL7, timeUnitOf } from './datatypes.js';
+import { withoutTrailingZeros } from './decimals.js';
 import { distinct, join, lookup, many, textOf } from './json.js';
 import { DAY_MILLIS, formatDateTime } from './time.js';
 import { terms } from './words.js';
@@ -110,8 +111,9 @@ function formatLimits({ maxDosePerPeriod, maxDosePerAdministration, maxDosePerLi
  *
  * @type {(dosage: Json) => string}
  */
-export function formatDosage(dosage) {
-  if (typeof dosage !== 'object') return textOf(dosage);
+export function formatDosage(recorded) {
+  if (typeof recorded !== 'object') return textOf(recorded);
+  const dosage = withoutTrailingZeros(recorded);
   const amounts = many(dosage.doseAndRate ?? dosage);
   const reason = formatConcept(dosage.asNeededCodeableConcept);
   const structured = join(', ', [

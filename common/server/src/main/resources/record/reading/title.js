@@ -1,6 +1,7 @@
 // Names a resource, and the resources that it refers to.
 
 import { codesIn, formatConcept, formatConcepts, formatName, formatQuantity, formatRatio, formatReference, HL7, isStated } from './datatypes.js';
+import { withoutTrailingZeros } from './decimals.js';
 import { distinct, extension, join, lookup, many, textOf } from './json.js';
 import { patientName } from './patient.js';
 import { absenceStatement } from './status.js';
@@ -61,7 +62,7 @@ function medicationTitle(medication, holder, context) {
   if (isNamed && /\b\d/.test(name)) return name;
   const lookUp = (/** @type {Json} */ reference) => resolve(reference, medication, context) ?? resolve(reference, holder, context);
   const hasNews = !isNamed || many(medication.ingredient).some((each) => each.strength);
-  const ingredients = hasNews ? join(' + ', many(medication.ingredient).map((each) => formatIngredient(each, name, lookUp))) : '';
+  const ingredients = hasNews ? join(' + ', many(medication.ingredient).map((each) => formatIngredient(withoutTrailingZeros(each), name, lookUp))) : '';
   const form = readableConcepts(medication.form);
   const addition = join(', ', [ingredients, !name.toLowerCase().includes(form.toLowerCase()) && form]);
   return name ? join(' ', [name, addition && `(${addition})`]) : ingredients && addition;

@@ -57,7 +57,9 @@ final class DosageFormatter {
                 ", then ",
                 texts(
                         steps(dosages).orElse(List.of(dosages)),
-                        step -> join("; ", texts(step, dosage -> formatDosage(dosage, context)))));
+                        step -> join(
+                                "; ",
+                                texts(step, dosage -> formatDosage(FhirJson.withoutTrailingZeros(dosage), context)))));
     }
 
     /** The prescriber's own text comes first. */

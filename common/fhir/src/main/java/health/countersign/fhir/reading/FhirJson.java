@@ -1,7 +1,10 @@
 package health.countersign.fhir.reading;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;
@@ -59,6 +62,23 @@ public final class FhirJson {
             return BigDecimal.valueOf(found.doubleValue()).stripTrailingZeros().toPlainString();
         }
         return found.asText("");
+    }
+
+    /** Returns a copy whose numbers have no trailing zeros. A dose of 5.0 mg is easily misread as 50 mg. */
+    static JsonNode withoutTrailingZeros(JsonNode node) {
+        if (node.isObject()) {
+            ObjectNode copy = JsonNodeFactory.instance.objectNode();
+            node.forEachEntry((name, value) -> copy.set(name, withoutTrailingZeros(value)));
+            return copy;
+        }
+        if (node.isArray()) {
+            return JsonNodeFactory.instance
+                    .arrayNode()
+                    .addAll(node.valueStream()
+                            .map(FhirJson::withoutTrailingZeros)
+                            .toList());
+        }
+        return node.isBigDecimal() ? DecimalNode.valueOf(node.decimalValue().stripTrailingZeros()) : node;
     }
 
     /** Returns the items of a list, or a single value as a list. */

@@ -73,7 +73,7 @@ final class MedicationTitleReader {
                 formatConcept(ingredient.path("itemCodeableConcept")),
                 formatConcept(lookUp.apply(reference).path("code")),
                 formatReference(reference));
-        JsonNode strength = ingredient.path("strength");
+        JsonNode strength = FhirJson.withoutTrailingZeros(ingredient.path("strength"));
         String amount = formatQuantity(strength.path("numerator"));
         return join(
                 " ",
