@@ -166,6 +166,17 @@ class ChartPageIT extends MemberApiTestBase {
     }
 
     @Test
+    void marksTheSupersededLetterAndShowsTheCurrentText() throws IOException {
+        openCase("17-discharge-letter");
+
+        Locator letters = record.section("Documents", "Documents").locator("li");
+
+        assertThat(letters).hasCount(2);
+        assertThat(letters.first().innerText()).contains("preliminary", "take bisoprolol 2.5 mg daily");
+        assertThat(letters.last()).containsText("superseded");
+    }
+
+    @Test
     void showsAWholeConclusionAndItsSource() throws IOException {
         openCase("16-long-conclusion");
         assertRow("Reports", "catheterization", "STOP CLOPIDOGREL ON 1 MARCH.");

@@ -4,7 +4,6 @@ import static health.countersign.platform.http.JsonTemplates.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.AriaRole;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.json.JsonArray;
@@ -12,7 +11,10 @@ import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @LongRunning
 class RecordSpeedIT extends MemberApiTestBase {
     private static final String SIZES = System.getProperty("record.entries", "250");
-    private static final int ROUNDS = 7;
+    private static final int SESSIONS = 5;
     private static final int ENTRIES_PER_VISIT = 25;
     private static final int ENTRIES_PER_CHANGE = 200;
     private static final int TESTS = 60;
@@ -32,30 +34,40 @@ class RecordSpeedIT extends MemberApiTestBase {
 
     @Test
     void measuresRecordLoadTime() throws Exception {
+        Map<Integer, String> cards = new TreeMap<>();
         for (String size : SIZES.split(",", -1)) {
-            int entries = Integer.parseInt(size);
-            String card = record(entries);
-            List<Long> times = new ArrayList<>();
-            try (Chromium chromium = Chromium.start()) {
-                String address = "http://127.0.0.1:%d/record/".formatted(consortium.port("hospital-a"));
-                String token = "#token=" + consortium.token("hospital-a");
-                try (Page other = chromium.page(Chromium.WIDE)) { // This session lets the browser finish its startup.
-                    other.navigate(address + token);
-                    other.getByRole(AriaRole.SEARCHBOX).waitFor();
-                }
-                Page page = chromium.page(Chromium.WIDE); // A new session has an empty cache.
-                for (int round = 0; round < ROUNDS; round++) {
-                    page.navigate(address + "?card=" + card + (round == 0 ? token : ""));
-                    Number millis = (Number)
-                            page.waitForFunction(SHOWN, null, new Page.WaitForFunctionOptions().setTimeout((double)
-                                                    TIMEOUT.toMillis()))
-                                    .jsonValue();
-                    times.add(Math.round(millis.doubleValue()));
-                }
-                assertThat(page.locator(".person").innerText()).contains("Canary-Family");
-            }
-            System.out.printf("%,d entries: first %d ms, then %s ms%n", entries, times.remove(0), times);
+            cards.put(Integer.parseInt(size), record(Integer.parseInt(size)));
         }
+        try (Chromium chromium = Chromium.start()) {
+            cards.values().forEach(card -> measure(chromium, card)); // The service and the browser warm up.
+            cards.forEach((entries, card) -> {
+                List<Session> sessions = Stream.generate(() -> measure(chromium, card))
+                        .limit(SESSIONS)
+                        .toList();
+                System.out.printf(
+                        "%,d entries: first load %s ms, second load %s ms%n",
+                        entries,
+                        sessions.stream().map(Session::firstMillis).toList(),
+                        sessions.stream().map(Session::secondMillis).toList());
+            });
+        }
+    }
+
+    /** The load times in a new browser session, whose cache is empty at first. */
+    private record Session(long firstMillis, long secondMillis) {}
+
+    private static Session measure(Chromium chromium, String card) {
+        String address = "http://127.0.0.1:%d/record/?card=%s".formatted(consortium.port("hospital-a"), card);
+        try (Page page = chromium.page(Chromium.WIDE)) {
+            return new Session(load(page, address + "#token=" + consortium.token("hospital-a")), load(page, address));
+        }
+    }
+
+    private static long load(Page page, String address) {
+        page.navigate(address);
+        Number millis = (Number) page.waitForFunction(SHOWN).jsonValue();
+        assertThat(page.locator(".person").innerText()).contains("Canary-Family");
+        return Math.round(millis.doubleValue());
     }
 
     /**
