@@ -15,7 +15,9 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.attack.FhirSamples;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -89,6 +91,29 @@ class NewConsortiumIT {
         assertThat(CliPackVerifier.run(insurerPack, files.consortium()).lines())
                 .contains("card %s: valid, 1 contents".formatted(card), "verified");
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("own.zip", "insurer.zip");
+    }
+
+    @Test
+    void loadImportsAPatientAndReportsRateAndCpuTime() throws Exception {
+        try (InputStream patient = NewConsortiumIT.class.getResourceAsStream("/patients/patient-1.json.gz")) {
+            Files.copy(patient, directory.resolve("patient-1.json.gz"));
+        }
+
+        CommandResult result = CommandResult.run(
+                LabMain.commandLine(),
+                "load",
+                "--dir",
+                cli.clients().files().directory().toString(),
+                "--import",
+                directory.toString(),
+                "--warm-up",
+                "0",
+                "--changes",
+                "1");
+
+        assertThat(result.ok().text())
+                .containsPattern("imported +\\d{2,} resources of 1 patients .* resources/s with 4 clients")
+                .containsPattern("CPU java \\d+ .* per 1,000 resources");
     }
 
     @Test

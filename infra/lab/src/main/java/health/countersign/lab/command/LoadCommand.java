@@ -10,14 +10,18 @@ import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.lab.demo.DemoClientSession;
 import health.countersign.lab.load.CardDistribution;
 import health.countersign.lab.load.FhirThroughputBenchmark;
+import health.countersign.lab.load.ImportBenchmark;
+import health.countersign.lab.load.ImportWorkload;
 import health.countersign.lab.load.LoadResult;
 import health.countersign.lab.load.LoadRun;
 import health.countersign.lab.load.LoadSettings;
+import health.countersign.lab.load.MeasuredProcesses;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalPorts;
 import health.countersign.ledger.Ed25519;
 import health.countersign.validator.stream.BatchPacingSettings;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +47,7 @@ import picocli.CommandLine.ParentCommand;
             "  countersign load --cards 1 --rate 200",
             "  countersign load --find-rate --rate 100 --changes 4000",
             "  countersign load --fhir 32 --cards 50 --warm-up 2000 --changes 4000",
+            "  countersign load --import patients --warm-up 10000 --changes 10000",
             "  countersign load --organizations 60 --rate 15 --warm-up 600 --changes 600",
             "  countersign load --real-ledger --rate 400 --changes 20000",
             "  countersign load --dir data --process 4711"
@@ -54,6 +59,7 @@ import picocli.CommandLine.ParentCommand;
             "3:Failed to start, or cannot reach a service."
         })
 public final class LoadCommand extends ConsoleCommand {
+    private static final int IMPORT_CLIENTS = 4;
     private static final Map<String, String> ONE_BY_ONE = Map.of("COUNTERSIGN_PACE_MAX_CHANGES", "1");
     private static final Map<String, String> BATCHES =
             Map.of("COUNTERSIGN_PACE_MIN_INTERVAL", BatchPacingSettings.REAL_LEDGER.toMillis() + "ms");
@@ -113,6 +119,14 @@ public final class LoadCommand extends ConsoleCommand {
     private Optional<Integer> fhirClients = Optional.empty();
 
     @Option(
+            names = "--import",
+            paramLabel = "FOLDER",
+            description = "Instead of sending at a steady rate, import copies of the Synthea patients in this folder."
+                    + " The options --changes and --warm-up then count resources, and --fhir sets the number of"
+                    + " clients (default: " + IMPORT_CLIENTS + ").")
+    private Optional<Path> importFolder = Optional.empty();
+
+    @Option(
             names = "--organizations",
             paramLabel = "N",
             description = "Number of organizations to start, from 5 to 400. One fifth are billing offices and"
@@ -135,12 +149,16 @@ public final class LoadCommand extends ConsoleCommand {
     @Option(
             names = "--process",
             paramLabel = "PID",
-            description = "Also count the CPU time of the process with this ID. Can be repeated.")
+            description = "Also count the CPU time of the process with this ID. Can be repeated. The processes of"
+                    + " 'up --processes' are counted without this option.")
     private List<Long> processes = new ArrayList<>();
+
+    private Optional<ImportWorkload> importWorkload = Optional.empty();
 
     @Override
     protected int run(Console console) throws Exception {
         LoadSettings settings = settings();
+        importWorkload = importFolder.map(this::readPatients);
         if (directory != null) {
             if (realLedger) {
                 throw CommandFailure.usage("use either --real-ledger or --dir, not both");
@@ -220,7 +238,12 @@ public final class LoadCommand extends ConsoleCommand {
 
     private LoadRun warmedUpRun(Console console, LoadSettings settings, DemoClientSession demoSession)
             throws Exception {
-        LoadRun run = new LoadRun(demoSession.clients(), demoSession.listenAsAuthors(), console, settings, processes);
+        LoadRun run = new LoadRun(
+                demoSession.clients(),
+                demoSession.listenAsAuthors(),
+                console,
+                settings,
+                MeasuredProcesses.of(processes, demoSession.clients().files()));
         run.warmUp();
         return run;
     }
@@ -235,6 +258,11 @@ public final class LoadCommand extends ConsoleCommand {
             Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Optional<LoadResult> single)
             throws Exception {
         try (DemoClientSession demoSession = new DemoClientSession(files)) {
+            if (importWorkload.isPresent()) {
+                new ImportBenchmark(demoSession.clients(), console, fhirClients.orElse(IMPORT_CLIENTS))
+                        .run(importWorkload.get(), settings, MeasuredProcesses.of(processes, files));
+                return ExitCode.OK;
+            }
             console.line(("%,d changes of %,d bytes across %,d cards, %s distribution, %.0f changes/s, signature"
                             + " provider %s, %d processors")
                     .formatted(
@@ -247,7 +275,8 @@ public final class LoadCommand extends ConsoleCommand {
                             Runtime.getRuntime().availableProcessors()));
             if (fhirClients.isPresent()) {
                 demoSession.listenAsAuthors();
-                new FhirThroughputBenchmark(demoSession.clients(), console, settings).run(fhirClients.get());
+                new FhirThroughputBenchmark(demoSession.clients(), console, settings)
+                        .run(fhirClients.get(), MeasuredProcesses.of(processes, files));
                 return ExitCode.OK;
             }
             LoadRun run = warmedUpRun(console, settings, demoSession);
@@ -260,7 +289,23 @@ public final class LoadCommand extends ConsoleCommand {
         }
     }
 
+    private ImportWorkload readPatients(Path folder) {
+        if (findRate || realLedger) {
+            throw CommandFailure.usage("--import cannot be combined with --find-rate or --real-ledger");
+        }
+        try {
+            return ImportWorkload.read(folder);
+        } catch (IOException unreadable) {
+            throw CommandFailure.usage("cannot read the patients in " + folder + ": " + unreadable, unreadable);
+        } catch (IllegalArgumentException invalid) {
+            throw CommandFailure.usage(invalid.getMessage());
+        }
+    }
+
     private LoadSettings settings() {
+        if (fhirClients.filter(clients -> clients < 1).isPresent()) {
+            throw CommandFailure.usage("the number of clients for --fhir must be at least 1");
+        }
         try {
             return new LoadSettings(changes, warmUp, cards, rate, bytes, distribution);
         } catch (IllegalArgumentException invalid) {

@@ -58,7 +58,7 @@ public final class FhirThroughputBenchmark {
     }
 
     /** Runs the measurements and prints the results. */
-    public void run(int concurrency) {
+    public void run(int concurrency, MeasuredProcesses processes) {
         for (int i = 0; i < settings.cards(); i++) {
             cards.add(loadClient.open(author()).await());
         }
@@ -69,6 +69,7 @@ public final class FhirThroughputBenchmark {
         loop(concurrency, settings.warmUp(), change);
         loop(concurrency, settings.warmUp(), create);
         console.note("warm-up finished");
+        PerProcessCpuTimeMeter cpuTime = new PerProcessCpuTimeMeter(processes);
         RunResult changes = loop(concurrency, settings.changes() / ROUNDS, change);
         RunResult creates = loop(concurrency, settings.changes() / ROUNDS, create);
         for (int round = 1; round < ROUNDS; round++) {
@@ -79,6 +80,8 @@ public final class FhirThroughputBenchmark {
         printResult("creates", concurrency, creates);
         console.line("                     %.0f %% of the rate of plain changes"
                 .formatted(100 * creates.rate() / changes.rate()));
+        PerProcessCpuTimeMeter.lines(cpuTime.seconds(), changes.requests() + creates.requests(), "changes")
+                .forEach(console::line);
         measureReads();
     }
 

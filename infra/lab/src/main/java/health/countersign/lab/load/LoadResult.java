@@ -60,8 +60,7 @@ public record LoadResult(
                 .formatted(
                         measured.backlog().isSteady() ? "steady" : "GROWING",
                         measured.backlog().finalMean()));
-        cpuSeconds.forEach((process, seconds) -> lines.add(
-                "CPU %-16s %.1f s, %.2f s per 1,000 changes".formatted(process, seconds, 1_000 * seconds / confirmed)));
+        lines.addAll(PerProcessCpuTimeMeter.lines(cpuSeconds, confirmed, "changes"));
         // Report thread wake-ups and broker requests only if the consortium and its Kafka broker run in this process,
         // because the counters do not cover other processes.
         if (activity.wakeUps() > 0 && activity.requests() > 0) {

@@ -28,7 +28,7 @@ public final class LoadRun {
     private final ConsortiumDocument document;
     private final Console console;
     private final LoadSettings settings;
-    private final List<Long> processes;
+    private final MeasuredProcesses processes;
     private final LoadClient loadClient;
     private List<LoadTestCard> cards = List.of();
 
@@ -36,19 +36,19 @@ public final class LoadRun {
      * Creates a load test against a running consortium.
      *
      * @param document the consortium document in force
-     * @param processes the ids of other processes whose CPU time is added to the CPU time of the current process
+     * @param processes the processes whose CPU time is reported
      */
     public LoadRun(
             ConsortiumClients clients,
             ConsortiumDocument document,
             Console console,
             LoadSettings settings,
-            List<Long> processes) {
+            MeasuredProcesses processes) {
         this.clients = clients;
         this.document = document;
         this.console = console;
         this.settings = settings;
-        this.processes = List.copyOf(processes);
+        this.processes = processes;
         this.loadClient = new LoadClient(clients, settings.bytes());
     }
 

@@ -1,6 +1,5 @@
 package health.countersign.lab.load;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,37 +8,41 @@ import java.util.stream.Stream;
 
 /** Measures the CPU time that local processes have used since this instance was created. */
 final class PerProcessCpuTimeMeter {
+    private final Map<ProcessHandle, String> names;
     private final Map<ProcessHandle, Duration> baseline = new LinkedHashMap<>();
 
-    /** Starts measuring the CPU time of this process and of the processes with the given ids. */
-    PerProcessCpuTimeMeter(List<Long> others) {
-        Stream.concat(Stream.of(ProcessHandle.current().pid()), others.stream())
-                .flatMap(pid -> ProcessHandle.of(pid).stream())
-                .forEach(process -> baseline.put(process, cpuTime(process)));
+    PerProcessCpuTimeMeter(MeasuredProcesses processes) {
+        names = processes.names();
+        names.keySet().forEach(process -> baseline.put(process, cpuTime(process)));
     }
 
-    /**
-     * Returns the CPU time that each process has used so far. The key is the program name with the process id, and the
-     * value is in seconds. A process that has exited counts as zero.
-     */
+    /** Returns the CPU seconds that each process has used so far, by name. An exited process counts as zero. */
     Map<String, Double> seconds() {
         Map<String, Double> seconds = new LinkedHashMap<>();
         baseline.forEach((process, before) -> seconds.put(
-                name(process), Math.max(0, cpuTime(process).minus(before).toMillis()) / 1e3));
+                names.get(process), Math.max(0, cpuTime(process).minus(before).toMillis()) / 1e3));
         return seconds;
     }
 
-    private static String name(ProcessHandle process) {
-        String program = process.info()
-                .command()
-                .map(command -> Path.of(command).getFileName().toString())
-                .orElse("process");
-        return program + " " + process.pid();
+    /**
+     * Returns one output line for each process.
+     *
+     * @param count the number of items that the processes handled in these times
+     * @param unit the name of the items, such as {@code changes}
+     */
+    static List<String> lines(Map<String, Double> seconds, int count, String unit) {
+        return seconds.entrySet().stream()
+                .map(process -> "CPU %-16s %.1f s, %.2f s per 1,000 %s"
+                        .formatted(process.getKey(), process.getValue(), 1_000 * process.getValue() / count, unit))
+                .toList();
     }
 
-    private static Duration cpuTime(ProcessHandle process) {
-        boolean ours = process.equals(ProcessHandle.current());
-        return Stream.concat(Stream.of(process), ours ? Stream.empty() : process.descendants())
+    /** Includes the children of another process, unless they are measured separately. */
+    private Duration cpuTime(ProcessHandle process) {
+        Stream<ProcessHandle> children = process.equals(ProcessHandle.current())
+                ? Stream.empty()
+                : process.descendants().filter(child -> !names.containsKey(child));
+        return Stream.concat(Stream.of(process), children)
                 .flatMap(each -> each.info().totalCpuDuration().stream())
                 .reduce(Duration.ZERO, Duration::plus);
     }

@@ -1,0 +1,71 @@
+package health.countersign.lab.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.rules.resource.FhirJsonCodec;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * The clinical part of one patient's Synthea Bundle, which a hospital can import any number of times as a new patient.
+ *
+ * @param json the Bundle
+ * @param resources the number of its entries
+ */
+record PatientBundleTemplate(String json, int resources) {
+    /** A hospital does not write billing data, and Synthea's Provenance refers to it. */
+    private static final Set<String> OMITTED_TYPES = Set.of("Claim", "ExplanationOfBenefit", "Coverage", "Provenance");
+
+    private static final Pattern UUIDS = Pattern.compile("[0-9a-f]{8}((?:-[0-9a-f]{4}){3}-[0-9a-f]{12})");
+
+    /**
+     * Creates a template from a Bundle.
+     *
+     * @throws IllegalArgumentException unless the Bundle is a transaction or a batch that starts with a Patient
+     */
+    static PatientBundleTemplate of(byte[] file) {
+        JsonNode bundle = FhirJsonCodec.tryRead(file)
+                .filter(tree -> Set.of("transaction", "batch")
+                        .contains(tree.path("type").asText()))
+                .filter(tree ->
+                        tree.at("/entry/0/resource/resourceType").asText().equals("Patient"))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "it is not a transaction or batch Bundle that starts with a Patient"));
+        // Before its first amendment, a consortium rejects a transaction that writes to several sections.
+        ((ObjectNode) bundle).put("type", "batch");
+        ArrayNode entries = bundle.withArray("entry");
+        entries.removeIf(entry ->
+                OMITTED_TYPES.contains(entry.at("/resource/resourceType").asText()));
+        // Any other identifier, such as a social security number, would be the same in all copies.
+        entries.get(0)
+                .path("resource")
+                .withArrayProperty("identifier")
+                .removeIf(identifier ->
+                        !UUIDS.matcher(identifier.path("value").asText()).find());
+        removeConditionalReferences(entries.findParents("reference"));
+        return new PatientBundleTemplate(new String(FhirJsonCodec.bytes(bundle), UTF_8), entries.size());
+    }
+
+    /** Synthea refers in this way to providers that are in other files. */
+    private static void removeConditionalReferences(List<JsonNode> references) {
+        for (JsonNode reference : references) {
+            if (reference.path("reference").asText().contains("?")) {
+                ((ObjectNode) reference)
+                        .put("display", reference.path("display").asText("unnamed"))
+                        .remove("reference");
+            }
+        }
+    }
+
+    /** Returns the Bundle with new ids and identifiers. References within it still resolve. */
+    Buffer newCopy() {
+        String prefix = UUID.randomUUID().toString().split("-", 2)[0];
+        return Buffer.buffer(UUIDS.matcher(json).replaceAll(prefix + "$1"));
+    }
+}

@@ -1,0 +1,65 @@
+package health.countersign.lab.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.rules.resource.FhirJsonCodec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ImportWorkloadTest {
+    private static final String ID = "0a1b2c3d-0000-4000-8000-000000000001";
+    private static final String BUNDLE = """
+            {"resourceType": "Bundle", "type": "transaction", "entry": [
+             {"fullUrl": "urn:uuid:ID",
+              "resource": {"resourceType": "Patient", "identifier": [{"value": "ID"}, {"value": "999-12-3456"}]}},
+             {"resource": {"resourceType": "Claim"}},
+             {"resource": {"resourceType": "Observation", "subject": {"reference": "urn:uuid:ID"},
+              "performer": [{"reference": "Practitioner?identifier=1", "display": "Dr. Okafor"}]}}]}
+            """.replace("ID", ID);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void eachCopyIsANewPatientWithoutBillingData() throws IOException {
+        Files.writeString(folder.resolve("patient.json"), BUNDLE);
+        PatientBundleTemplate template = ImportWorkload.read(folder).take(1).get(0);
+
+        JsonNode copy = FhirJsonCodec.read(template.newCopy().getBytes());
+
+        String id = copy.at("/entry/0/resource/identifier/0/value").asText();
+        assertThat(id).isNotEqualTo(ID);
+        assertThat(template.newCopy().toString()).doesNotContain(id);
+        assertThat(copy.at("/entry/0/resource/identifier")).hasSize(1);
+        assertThat(copy.path("entry")).hasSize(2);
+        assertThat(copy.at("/entry/0/fullUrl").asText()).isEqualTo("urn:uuid:" + id);
+        assertThat(copy.at("/entry/1/resource/subject/reference").asText()).isEqualTo("urn:uuid:" + id);
+        assertThat(copy.at("/entry/1/resource/performer/0")).hasToString("{\"display\":\"Dr. Okafor\"}");
+    }
+
+    @Test
+    void repeatsWholePatientsUntilThereAreEnoughResources() throws IOException {
+        Files.writeString(folder.resolve("patient.json"), BUNDLE);
+        ImportWorkload workload = ImportWorkload.read(folder);
+
+        assertThat(workload.take(0)).isEmpty();
+        assertThat(workload.take(4)).hasSize(2);
+        assertThat(workload.take(5)).hasSize(3);
+    }
+
+    @Test
+    void namesTheFileThatIsNotAPatient() throws IOException {
+        assertThatThrownBy(() -> ImportWorkload.read(folder)).hasMessageContaining("no .json or .json.gz file");
+
+        Files.writeString(folder.resolve("providers.json"), BUNDLE.replace("Patient", "Organization"));
+
+        assertThatThrownBy(() -> ImportWorkload.read(folder))
+                .hasMessageContaining("providers.json")
+                .hasMessageContaining("starts with a Patient");
+    }
+}
