@@ -25,6 +25,9 @@ import org.junit.jupiter.api.Test;
 class RecordSpeedIT extends MemberApiTestBase {
     private static final String SIZES = System.getProperty("record.entries", "250");
     private static final int SESSIONS = 5;
+    /** Chromium keeps the processors busy for a while after it opens a window. That time is not the page's. */
+    private static final int WINDOW_STARTUP_MILLIS = 2_000;
+
     private static final int ENTRIES_PER_VISIT = 25;
     private static final int ENTRIES_PER_CHANGE = 200;
     private static final int TESTS = 60;
@@ -59,6 +62,7 @@ class RecordSpeedIT extends MemberApiTestBase {
     private static Session measure(Chromium chromium, String card) {
         String address = "http://127.0.0.1:%d/record/?card=%s".formatted(consortium.port("hospital-a"), card);
         try (Page page = chromium.page(Chromium.WIDE)) {
+            page.waitForTimeout(WINDOW_STARTUP_MILLIS);
             return new Session(load(page, address + "#token=" + consortium.token("hospital-a")), load(page, address));
         }
     }
