@@ -306,10 +306,11 @@ class PatientChartTest {
     }
 
     @Test
-    void cardShowsDecimalsAsWritten() {
+    void cardShowsDecimalsAsWrittenExceptTrailingZerosOfDoses() {
         String medical = String.join(
                 ",",
                 entry("MedicationRequest", "m", RAMIPRIL.formatted("2.50")),
+                entry("Observation", "0", "{\"code\": {\"text\": \"TSH\"}, \"valueQuantity\": {\"value\": 2.50}}"),
                 entry("Observation", "1", "{\"code\": {\"text\": \"Trace\"}, \"valueDecimal\": 0.00000010}"),
                 entry(
                         "Observation",
@@ -318,7 +319,9 @@ class PatientChartTest {
         String claim = entry("Claim", "c", "{\"total\": {\"value\": 1012.125, \"currency\": \"KWD\"}}");
         card("a", "", "\"entries\": [%s]".formatted(medical), claim);
 
-        assertThat(render(false)).contains("2.50 mg", "Trace 0.00000010", "Huge 1E+999999999", "billed KWD 1,012.125");
+        assertThat(render(false))
+                .contains("Ramipril 2.5 mg", "TSH 2.50", "Trace 0.00000010", "Huge 1E+999999999")
+                .contains("billed KWD 1,012.125");
     }
 
     @ParameterizedTest
