@@ -1,6 +1,7 @@
 package health.countersign.partners;
 
 import ca.uhn.fhir.rest.client.api.IGenericClient;
+import health.countersign.processes.Eventually;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.UUID;
@@ -41,8 +42,15 @@ final class GrowthChartFixture {
         for (int visit = 1; visit <= VISITS; visit++) {
             fixture.addVisit(patient, "2024-0" + visit + "-15");
         }
-        Bundle response = client.transaction().withBundle(fixture.batch).execute();
+        // On a busy machine, entries can still be pending (202) when the write times out. Resending waits for them.
+        Bundle response = Eventually.until(
+                () -> client.transaction().withBundle(fixture.batch).execute(), GrowthChartFixture::isCommitted);
         return new IdType(response.getEntryFirstRep().getResponse().getLocation()).getIdPart();
+    }
+
+    private static boolean isCommitted(Bundle response) {
+        return response.getEntry().stream()
+                .allMatch(entry -> entry.getResponse().getStatus().matches("20[01].*"));
     }
 
     static HumanName name(String family) {
