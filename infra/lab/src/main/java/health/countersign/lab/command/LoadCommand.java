@@ -122,6 +122,7 @@ public final class LoadCommand extends ConsoleCommand {
             names = "--import",
             paramLabel = "FOLDER",
             description = "Instead of sending at a steady rate, import copies of the Synthea patients in this folder."
+                    + " Warning: with --dir, this writes invented patients to that consortium permanently."
                     + " The options --changes and --warm-up then count resources, and --fhir sets the number of"
                     + " clients (default: " + IMPORT_CLIENTS + ").")
     private Optional<Path> importFolder = Optional.empty();

@@ -10,18 +10,21 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
 /**
  * The clinical part of one patient's Synthea Bundle, which a hospital can import any number of times as a new patient.
  *
- * @param json the Bundle
+ * @param json the Bundle, with a placeholder instead of the Patient
+ * @param patient the Patient, which is kept apart so that a copy does not have to parse the whole Bundle
  * @param resources the number of its entries
  */
-record PatientBundleTemplate(String json, int resources) {
+record PatientBundleTemplate(String json, ObjectNode patient, int resources) {
     /** A hospital does not write billing data, and Synthea's Provenance refers to it. */
     private static final Set<String> OMITTED_TYPES = Set.of("Claim", "ExplanationOfBenefit", "Coverage", "Provenance");
 
+    private static final String PLACEHOLDER = "the Patient of this copy";
     private static final Pattern UUIDS = Pattern.compile("[0-9a-f]{8}((?:-[0-9a-f]{4}){3}-[0-9a-f]{12})");
 
     /**
@@ -49,7 +52,10 @@ record PatientBundleTemplate(String json, int resources) {
                 .removeIf(identifier ->
                         !UUIDS.matcher(identifier.path("value").asText()).find());
         removeConditionalReferences(entries.findParents("reference"));
-        return new PatientBundleTemplate(new String(FhirJsonCodec.bytes(bundle), UTF_8), entries.size());
+        ObjectNode first = (ObjectNode) entries.get(0);
+        ObjectNode patient = first.withObjectProperty("resource");
+        first.put("resource", PLACEHOLDER);
+        return new PatientBundleTemplate(text(bundle), patient, entries.size());
     }
 
     /** Synthea refers in this way to providers that are in other files. */
@@ -63,9 +69,16 @@ record PatientBundleTemplate(String json, int resources) {
         }
     }
 
-    /** Returns the Bundle with new ids and identifiers. References within it still resolve. */
+    /** Returns the Bundle of another person, with new ids and identifiers. References within it still resolve. */
     Buffer newCopy() {
         String prefix = UUID.randomUUID().toString().split("-", 2)[0];
-        return Buffer.buffer(UUIDS.matcher(json).replaceAll(prefix + "$1"));
+        ObjectNode person = patient.deepCopy();
+        new PatientDemographicsGenerator(ThreadLocalRandom.current()).replaceIn(person);
+        String bundle = json.replace('"' + PLACEHOLDER + '"', text(person));
+        return Buffer.buffer(UUIDS.matcher(bundle).replaceAll(prefix + "$1"));
+    }
+
+    private static String text(JsonNode tree) {
+        return new String(FhirJsonCodec.bytes(tree), UTF_8);
     }
 }

@@ -8,6 +8,8 @@ import health.countersign.rules.resource.FhirJsonCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +42,28 @@ class ImportWorkloadTest {
         assertThat(copy.at("/entry/0/fullUrl").asText()).isEqualTo("urn:uuid:" + id);
         assertThat(copy.at("/entry/1/resource/subject/reference").asText()).isEqualTo("urn:uuid:" + id);
         assertThat(copy.at("/entry/1/resource/performer/0")).hasToString("{\"display\":\"Dr. Okafor\"}");
+    }
+
+    @Test
+    void copiesAreDifferentPeopleWhoWereBornEarlier() throws IOException {
+        Files.writeString(
+                folder.resolve("patient.json"),
+                BUNDLE.replace("\"Patient\",", "\"Patient\", \"birthDate\": \"1980-06-15\","));
+        PatientBundleTemplate template = ImportWorkload.read(folder).take(1).get(0);
+
+        List<JsonNode> people = Stream.generate(template::newCopy)
+                .limit(50)
+                .map(copy -> FhirJsonCodec.read(copy.getBytes()).at("/entry/0/resource"))
+                .toList();
+
+        for (String element : List.of("name", "telecom", "address", "birthDate")) {
+            assertThat(people.stream().map(person -> person.get(element)).distinct())
+                    .as(element)
+                    .hasSizeGreaterThan(25);
+        }
+        assertThat(people)
+                .allSatisfy(
+                        person -> assertThat(person.path("birthDate").asText()).isBetween("1978-06-15", "1980-06-14"));
     }
 
     @Test
