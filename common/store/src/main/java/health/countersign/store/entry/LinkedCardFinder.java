@@ -60,11 +60,12 @@ public record LinkedCardFinder(ResourceRepository resources) {
      * {@code after}.
      */
     public List<CardId> withLinks(Optional<CardId> after, int limit) {
+        // The first pattern selects the partial index, and the second is the exact condition.
         return resources
                 .session()
                 .list(
-                        "SELECT DISTINCT card FROM resources WHERE type = 'Patient' AND search LIKE ? AND card > ?"
-                                + " ORDER BY card LIMIT ?",
+                        "SELECT DISTINCT card FROM resources WHERE type = 'Patient' AND search LIKE '%link=%'"
+                                + " AND search LIKE ? AND card > ? ORDER BY card LIMIT ?",
                         row -> new CardId(row.getString(1)),
                         "%\nlink=%",
                         after.map(CardId::value).orElse(""),

@@ -10,6 +10,9 @@ import java.util.Optional;
 public record AutoResubmissionTable(SqlSession session) {
     private static final String ORD = "(SELECT ord FROM proposals WHERE change_id = ?)";
 
+    /** A subquery, because with a join the database would start with all committed proposals. */
+    private static final String COMMITTED = "(SELECT state FROM proposals p WHERE p.ord = repeats.ord) = 'committed'";
+
     /**
      * Registers a proposal for automatic resubmission.
      *
@@ -45,8 +48,8 @@ public record AutoResubmissionTable(SqlSession session) {
      */
     public List<FailedProposal> ended() {
         return session.list(
-                "SELECT p.change_id, r.times, r.millis FROM repeats r JOIN proposals p ON p.ord = r.ord"
-                        + " WHERE p.state IN ('expired', 'rejected') ORDER BY r.ord",
+                "SELECT p.change_id, r.times, r.millis FROM repeats r CROSS JOIN proposals p"
+                        + " WHERE p.ord = r.ord AND p.state IN ('expired', 'rejected') ORDER BY r.ord",
                 row -> new FailedProposal(
                         new ChangeId(row.getString(1)), row.getInt(2), Duration.ofMillis(row.getLong(3))));
     }
@@ -68,7 +71,7 @@ public record AutoResubmissionTable(SqlSession session) {
     }
 
     public boolean anyCommitted() {
-        return session.exists("SELECT 1 FROM repeats r JOIN proposals p ON p.ord = r.ord WHERE p.state = 'committed'");
+        return session.exists("SELECT 1 FROM repeats WHERE " + COMMITTED + " LIMIT 1");
     }
 
     public void remove(ChangeId change) {
@@ -77,7 +80,6 @@ public record AutoResubmissionTable(SqlSession session) {
 
     /** Removes the committed proposals from this table, because they no longer need to be resubmitted. */
     public void removeCommitted() {
-        session.update("DELETE FROM repeats WHERE ord IN (SELECT r.ord FROM repeats r JOIN proposals p ON p.ord = r.ord"
-                + " WHERE p.state = 'committed')");
+        session.update("DELETE FROM repeats WHERE " + COMMITTED);
     }
 }

@@ -110,10 +110,9 @@ public record ProposalTable(SqlSession session) {
      * @param before only proposals with a lower sequence number are returned
      */
     public List<ChangeId> failed(OrganizationId author, long before, int limit) {
-        // The expressions with "+ 0" make the database use the index of failed proposals instead of the primary key.
         return session.list(
                 "SELECT change_id FROM proposals WHERE state IN ('expired', 'rejected') AND author = ?"
-                        + " AND replaced_by IS NULL AND ord + 0 < ? ORDER BY ord + 0 DESC LIMIT ?",
+                        + " AND replaced_by IS NULL AND ord < ? ORDER BY ord DESC LIMIT ?",
                 row -> new ChangeId(row.getString(1)),
                 author.value(),
                 before,

@@ -58,9 +58,10 @@ public record UncommittedSignedMessageRepository(SqlSession session) {
      * depend on it.
      */
     public List<SignedMessage> all(ToIntFunction<CardId> lane) {
+        // With joins instead of these subqueries, PostgreSQL may decide to read all proposals.
         List<SignedMessage> messages = new ArrayList<>(session.list(
-                "SELECT o.lane, o.card, o.change_id, p.state FROM outbox o LEFT JOIN proposals p ON p.change_id ="
-                        + " o.change_id ORDER BY o.ord",
+                "SELECT o.lane, o.card, o.change_id, (SELECT state FROM proposals p WHERE p.change_id = o.change_id)"
+                        + " FROM outbox o ORDER BY o.ord",
                 row -> new SignedMessage(
                         Topic.PROPOSALS,
                         row.getInt(1),
@@ -69,9 +70,10 @@ public record UncommittedSignedMessageRepository(SqlSession session) {
                         row.getString(4) != null
                                 && ProposalState.of(row.getString(4)).isFinal())));
         messages.addAll(session.list(
-                "SELECT p.card, p.change_id FROM proposals p JOIN signed_proposals s ON s.ord = p.ord"
+                "SELECT p.card, p.change_id FROM proposals p"
                         + " WHERE p.ord IN (SELECT ord FROM pending_touches) AND p.state IN ('pending', 'endorsed')"
-                        + " AND s.own_answer IS NOT NULL ORDER BY p.ord",
+                        + " AND (SELECT s.own_answer IS NOT NULL FROM signed_proposals s WHERE s.ord = p.ord)"
+                        + " ORDER BY p.ord",
                 row -> new SignedMessage(
                         Topic.ANSWERS,
                         lane.applyAsInt(new CardId(row.getString(1))),
