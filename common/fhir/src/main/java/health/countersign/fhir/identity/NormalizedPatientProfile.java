@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,6 +57,7 @@ public final class NormalizedPatientProfile {
     private final ObjectNode demographics = JsonNodeFactory.instance.objectNode();
     private final List<PersonName> names;
     private final List<Identifier> identifiers;
+    private final Set<String> identifierTexts;
     private final Set<String> streets;
     private final Set<String> postalCodes;
     private final Set<String> cities;
@@ -99,7 +101,8 @@ public final class NormalizedPatientProfile {
                         !PlaceholderDetector.isPlaceholderIdentifier(identifier.system(), identifier.value()))
                 .filter(identifier -> !identifier.key().startsWith("|"))
                 .toList();
-        streets = values(patient.path("address"), NormalizedPatientProfile::street);
+        identifierTexts = identifierTexts(patient).collect(toSet());
+        streets = streetsOf(patient);
         postalCodes = values(patient.path("address"), NormalizedPatientProfile::postalCode);
         cities = values(patient.path("address"), address -> compact(address.path("city")));
         phones = values(patient.path("telecom"), NormalizedPatientProfile::phone);
@@ -192,6 +195,21 @@ public final class NormalizedPatientProfile {
 
     Set<String> phones() {
         return phones;
+    }
+
+    /** Returns whether a Patient shares a phone number or the value of an identifier with this one. */
+    boolean sharesPhoneOrIdentifier(JsonNode other) {
+        return identifierTexts(other).anyMatch(identifierTexts::contains)
+                || !Collections.disjoint(phones, values(other.path("telecom"), NormalizedPatientProfile::phone));
+    }
+
+    private static Stream<String> identifierTexts(JsonNode patient) {
+        return elements(patient.path("identifier")).map(identifier -> compact(identifier.path("value")));
+    }
+
+    /** Returns the normalized streets of a Patient, without extracting the rest of its profile. */
+    static Set<String> streetsOf(JsonNode patient) {
+        return values(patient.path("address"), NormalizedPatientProfile::street);
     }
 
     private static String street(JsonNode address) {

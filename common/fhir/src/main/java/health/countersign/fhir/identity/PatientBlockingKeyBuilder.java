@@ -35,6 +35,8 @@ public final class PatientBlockingKeyBuilder {
             // Also add a key that combines the birth date with each name, because a common date such as January 1
             // matches too many patients on its own.
             names.forEach(name -> keys.add("born " + date + " " + name));
+            // In a large store, even that combination can be too common. The full name makes it selective again.
+            given.forEach(first -> family.forEach(last -> keys.add("born " + date + " " + namePair(first, last))));
         });
         return keys;
     }

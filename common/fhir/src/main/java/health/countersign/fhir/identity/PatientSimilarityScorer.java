@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -66,6 +67,32 @@ public final class PatientSimilarityScorer {
         return identity.isSameByIdentifier()
                 ? new PatientSimilarity(MatchGrade.CERTAIN, 1, List.copyOf(evidence))
                 : grade(List.copyOf(evidence));
+    }
+
+    /**
+     * Returns the similarity of two Patients, or empty if its grade is {@link MatchGrade#CERTAINLY_NOT}. This method is
+     * faster than {@link #compare} for strangers who only share a name or a postal code, as most candidates do.
+     */
+    public static Optional<PatientSimilarity> match(NormalizedPatientProfile wanted, JsonNode candidate) {
+        return isStranger(wanted, candidate)
+                ? Optional.empty()
+                : Optional.of(compare(wanted, NormalizedPatientProfile.of(candidate)))
+                        .filter(similarity -> similarity.grade() != MatchGrade.CERTAINLY_NOT);
+    }
+
+    /**
+     * Returns true only if the Patients cannot reach {@link #POSSIBLE_POINTS}, whatever their names are. With different
+     * birth dates, that takes a shared identifier, phone number or street.
+     */
+    private static boolean isStranger(NormalizedPatientProfile wanted, JsonNode candidate) {
+        return BirthDateComparator.finding(wanted.demographics(), candidate)
+                        .equals(Optional.of(IdentityReason.BIRTH_DATE_DIFFERS))
+                && !wanted.sharesPhoneOrIdentifier(candidate)
+                && !shareStreet(wanted.streets(), NormalizedPatientProfile.streetsOf(candidate));
+    }
+
+    private static boolean shareStreet(Set<String> streets, Set<String> others) {
+        return streets.stream().anyMatch(street -> others.stream().anyMatch(other -> areSimilarStreets(street, other)));
     }
 
     private static PatientSimilarity grade(List<MatchScoreFactor> evidence) {
@@ -131,8 +158,7 @@ public final class PatientSimilarityScorer {
     private static void addContactDetails(
             Set<MatchScoreFactor> evidence, NormalizedPatientProfile one, NormalizedPatientProfile other) {
         if (!one.streets().isEmpty() && !other.streets().isEmpty()) {
-            boolean same = one.streets().stream()
-                    .anyMatch(street -> other.streets().stream().anyMatch(theirs -> areSimilarStreets(street, theirs)));
+            boolean same = shareStreet(one.streets(), other.streets());
             evidence.add(same ? MatchScoreFactor.SAME_STREET : MatchScoreFactor.DIFFERENT_STREET);
         }
         if (!Collections.disjoint(one.postalCodes(), other.postalCodes())) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,8 @@ class PatientSimilarityScorerTest {
         assertThat(match.score() >= 0.5).isEqualTo(grade != MatchGrade.CERTAINLY_NOT);
         assertThat(match.score()).isLessThan(1);
         assertThat(PatientSimilarityScorer.compare(second, first)).isEqualTo(match);
+        assertThat(PatientSimilarityScorer.match(NormalizedPatientProfile.of(first), second))
+                .isEqualTo(Optional.of(match).filter(any -> grade != MatchGrade.CERTAINLY_NOT));
         assertThat(PatientBlockingKeyBuilder.of(NormalizedPatientProfile.of(first)))
                 .containsAnyElementsOf(PatientBlockingKeyBuilder.of(NormalizedPatientProfile.of(second)));
     }
@@ -100,6 +103,26 @@ class PatientSimilarityScorerTest {
                 patient(HOUSEHOLD + ", " + field.formatted(one)), patient(HOUSEHOLD + ", " + field.formatted(other)));
 
         assertThat(match.grade()).isEqualTo(MatchGrade.POSSIBLE);
+    }
+
+    /** The first row has the most points that the shortcut in {@code match} skips, so it fails if they ever suffice. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            false | active: true                         | active: true
+            true  | telecom: [{value: '555-0142'}]       | telecom: [{value: '(617) 555 0142'}]
+            true  | address: [{line: ['12 Elmwood St'], city: 'Lynn'}] | address: [{line: ['12 Elmwod'], city: 'Lynn'}]
+            true  | identifier: [{value: '512-44-7810'}] | identifier: [{value: '512447810'}]
+            """)
+    void theShortcutForDifferentBirthDatesLosesNoMatch(boolean matches, String own, String other) throws Exception {
+        String town = ", address: [{postalCode: '01901', city: 'Lynn'}], ";
+        JsonNode first = patient(SSN.formatted("512-44-7810") + town + own);
+        JsonNode second = patient(SSN.formatted("512-44-7811") + town + other + ", birthDate: '1951-12-24'");
+
+        PatientSimilarity full = PatientSimilarityScorer.compare(first, second);
+
+        assertThat(full.grade() != MatchGrade.CERTAINLY_NOT).isEqualTo(matches);
+        assertThat(PatientSimilarityScorer.match(NormalizedPatientProfile.of(first), second))
+                .isEqualTo(Optional.of(full).filter(any -> matches));
     }
 
     @Test

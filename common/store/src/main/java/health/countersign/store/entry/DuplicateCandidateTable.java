@@ -52,21 +52,28 @@ public record DuplicateCandidateTable(SqlSession session) {
                 limit);
     }
 
-    void add(CurrentResourceVersion patient, CurrentResourceVersion other, double score) {
-        if (patient.card().compareTo(other.card()) > 0) {
-            add(other, patient, score);
-            return;
-        }
-        session.update(
+    void add(CurrentResourceVersion patient, List<PatientSimilarityIndex.Hit> similar) {
+        session.updateEach(
                 "INSERT INTO duplicate_candidates (card, other, ord, place, other_ord, other_place, percent)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                patient.card().value(),
-                other.card().value(),
-                patient.version().ord(),
-                patient.version().place(),
-                other.version().ord(),
-                other.version().place(),
-                (int) Math.round(score * PERCENT));
+                similar.stream()
+                        .map(hit -> values(patient, hit.patient(), hit.match().score()))
+                        .toList());
+    }
+
+    private static Object[] values(CurrentResourceVersion patient, CurrentResourceVersion other, double score) {
+        if (patient.card().compareTo(other.card()) > 0) {
+            return values(other, patient, score);
+        }
+        return new Object[] {
+            patient.card().value(),
+            other.card().value(),
+            patient.version().ord(),
+            patient.version().place(),
+            other.version().ord(),
+            other.version().place(),
+            (int) Math.round(score * PERCENT)
+        };
     }
 
     void remove(CurrentResourceVersion.Version patient) {

@@ -2,7 +2,6 @@ package health.countersign.store.entry;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
-import health.countersign.fhir.identity.MatchGrade;
 import health.countersign.fhir.identity.NormalizedPatientProfile;
 import health.countersign.fhir.identity.PatientBlockingKeyBuilder;
 import health.countersign.fhir.identity.PatientSimilarity;
@@ -12,11 +11,14 @@ import health.countersign.store.entry.CurrentResourceVersion.Version;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An index for finding Patients with similar demographics, based on the lookup keys from {@link
@@ -34,15 +36,21 @@ public record PatientSimilarityIndex(SqlSession session) {
 
     private static final int BATCH_SIZE = 200;
     private static final int DIGEST_LENGTH = 16;
+    private static final int CANDIDATES_PER_QUERY = 20;
+
+    private static final String SELECT_CANDIDATES = "SELECT " + CurrentResourceVersion.COLUMNS + ", e.body"
+            + " FROM resources r CROSS JOIN entries e WHERE e.ord = r.ord AND e.place = r.place AND ("
+            + String.join(" OR ", Collections.nCopies(CANDIDATES_PER_QUERY, "(r.ord = ? AND r.place = ?)")) + ")";
 
     /** A stored Patient, and its similarity to the demographics in the search. */
     public record Hit(CurrentResourceVersion patient, PatientSimilarity match) {}
 
     /** Returns the committed Patients that may match the given demographics, best match first. */
     public List<Hit> find(NormalizedPatientProfile wanted) {
-        return candidates(wanted).stream()
-                .flatMap(version -> compare(wanted, version).stream())
-                .filter(hit -> hit.match().grade() != MatchGrade.CERTAINLY_NOT)
+        List<Version> candidates = List.copyOf(candidates(wanted));
+        return IntStream.iterate(0, from -> from < candidates.size(), from -> from + CANDIDATES_PER_QUERY)
+                .mapToObj(from -> candidates.subList(from, Math.min(candidates.size(), from + CANDIDATES_PER_QUERY)))
+                .flatMap(batch -> compare(wanted, batch))
                 .sorted(Comparator.comparing((Hit hit) -> hit.match().grade())
                         .thenComparing(hit -> -hit.match().score())
                         .thenComparing(hit -> hit.patient().version()))
@@ -70,15 +78,20 @@ public record PatientSimilarityIndex(SqlSession session) {
         return candidates;
     }
 
-    private Optional<Hit> compare(NormalizedPatientProfile wanted, Version version) {
-        return session.one(
-                "SELECT " + CurrentResourceVersion.COLUMNS + ", e.body FROM resources r"
-                        + " JOIN entries e ON e.ord = r.ord AND e.place = r.place WHERE r.ord = ? AND r.place = ?",
-                row -> new Hit(
-                        CurrentResourceVersion.row(row),
-                        PatientSimilarityScorer.compare(wanted, profile(Bytes.of(row.getBytes("body"))))),
-                version.ord(),
-                version.place());
+    /** Compares a batch of candidates. The last one fills the unused parameters of the statement. */
+    private Stream<Hit> compare(NormalizedPatientProfile wanted, List<Version> batch) {
+        Object[] arguments = IntStream.range(0, CANDIDATES_PER_QUERY)
+                .mapToObj(index -> batch.get(Math.min(index, batch.size() - 1)))
+                .flatMap(version -> Stream.<Object>of(version.ord(), version.place()))
+                .toArray();
+        return session.list(SELECT_CANDIDATES, row -> hit(wanted, row), arguments).stream()
+                .flatMap(Optional::stream);
+    }
+
+    private static Optional<Hit> hit(NormalizedPatientProfile wanted, ResultSet row) throws SQLException {
+        Optional<PatientSimilarity> match =
+                PatientSimilarityScorer.match(wanted, FhirIdAndSearchIndex.read(Bytes.of(row.getBytes("body"))));
+        return match.isEmpty() ? Optional.empty() : Optional.of(new Hit(CurrentResourceVersion.row(row), match.get()));
     }
 
     /**
@@ -88,10 +101,10 @@ public record PatientSimilarityIndex(SqlSession session) {
         Version version = patient.version();
         NormalizedPatientProfile profile =
                 profile(new ResourceRepository(session).content(patient).body());
-        DuplicateCandidateTable pairs = new DuplicateCandidateTable(session);
-        find(profile).stream()
+        List<Hit> onOtherCards = find(profile).stream()
                 .filter(hit -> !hit.patient().card().equals(patient.card()))
-                .forEach(hit -> pairs.add(patient, hit.patient(), hit.match().score()));
+                .toList();
+        new DuplicateCandidateTable(session).add(patient, onOtherCards);
         addKeys(version, profile);
         session.update(
                 "UPDATE resources SET match_indexed = 1 WHERE ord = ? AND place = ?", version.ord(), version.place());
@@ -118,7 +131,9 @@ public record PatientSimilarityIndex(SqlSession session) {
      * Indexes the next batch of Patients that an earlier release stored without indexing them.
      *
      * <p>After the last batch, this method also removes stale index rows. Such rows arise during a rolling upgrade,
-     * when a replica on the old release replaces or erases a Patient without updating the index.
+     * when a replica on the old release replaces or erases a Patient without updating the index. A replacement
+     * leaves an unindexed Patient. If there is none, only erased cards are checked, so a normal start does not read the
+     * whole index.
      *
      * @return whether there may be more Patients to index
      */
@@ -128,14 +143,18 @@ public record PatientSimilarityIndex(SqlSession session) {
                         + " FROM resources r WHERE r.type = 'Patient' AND r.match_indexed = 0"
                         + " ORDER BY r.ord, r.place LIMIT ?",
                 CurrentResourceVersion::row,
-                BATCH_SIZE);
-        batch.forEach(this::add);
-        if (batch.size() == BATCH_SIZE) {
+                BATCH_SIZE + 1);
+        batch.stream().limit(BATCH_SIZE).forEach(this::add);
+        if (batch.size() > BATCH_SIZE) {
             return true;
         }
+        String keys = batch.isEmpty()
+                ? "erased_sections s CROSS JOIN proposals p CROSS JOIN match_keys k"
+                        + " WHERE s.section = 'identity' AND p.card = s.card AND k.ord = p.ord AND"
+                : "match_keys k WHERE";
         session.list(
-                        "SELECT k.ord, k.place FROM (SELECT DISTINCT ord, place FROM match_keys) k WHERE NOT EXISTS"
-                                + " (SELECT 1 FROM resources r WHERE r.ord = k.ord AND r.place = k.place)",
+                        "SELECT DISTINCT k.ord, k.place FROM " + keys
+                                + " NOT EXISTS (SELECT 1 FROM resources r WHERE r.ord = k.ord AND r.place = k.place)",
                         PatientSimilarityIndex::version)
                 .forEach(this::remove);
         return false;

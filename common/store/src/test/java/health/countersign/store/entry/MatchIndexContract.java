@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -67,6 +68,50 @@ public abstract class MatchIndexContract extends PatientIndexContract {
 
         assertThat(candidates(patient("Ines", "Ibsen", "1970-01-01")))
                 .containsExactly(new CurrentResourceVersion.Version(1, 0));
+    }
+
+    @Test
+    void findsADuplicateWhoseNamesAndBirthDateAreEachCommon() {
+        JsonNode wanted = patient("Ines", "Okafor", "1970-01-01");
+        Stream<JsonNode> others = IntStream.range(0, PatientSimilarityIndex.MAX_PATIENTS_PER_KEY)
+                .boxed()
+                .flatMap(number -> Stream.of(
+                        patient("Ines", "Ibsen", "1970-01-01"),
+                        patient("Tomas", "Okafor", "1970-01-01"),
+                        patient("Ines", "Okafor", "1991-10-02")));
+        List<JsonNode> all = Stream.concat(Stream.of(wanted), others).toList();
+        run(session -> IntStream.range(0, all.size())
+                .forEach(number -> new PatientSimilarityIndex(session)
+                        .addKeys(
+                                new CurrentResourceVersion.Version(number + 1, 0),
+                                NormalizedPatientProfile.of(all.get(number)))));
+
+        assertThat(candidates(wanted)).containsExactly(new CurrentResourceVersion.Version(1, 0));
+    }
+
+    @Test
+    void comparesEachCandidateOnceWhenTheyNeedSeveralQueries() {
+        store(Stream.generate(() -> INES).limit(46).toArray(JsonNode[]::new));
+
+        List<PatientSimilarityIndex.Hit> hits =
+                database.read(session -> new PatientSimilarityIndex(session).find(NormalizedPatientProfile.of(INES)));
+
+        assertThat(hits).hasSize(46).doesNotHaveDuplicates();
+        assertThat(pairsOf(45)).hasSize(45);
+    }
+
+    @Test
+    void dropsAPatientThatAnEarlierReleaseErased() {
+        store(INES, INES);
+        run(session -> {
+            session.update("DELETE FROM resources WHERE ord = 2");
+            session.update("INSERT INTO erased_sections VALUES (?, 'identity', 'erasure', 1)", card(1).value());
+        });
+
+        run(session -> new FhirIdAndSearchIndex(session, PatientFixture.SELF).upgradeRows());
+
+        assertThat(candidates(INES)).hasSize(1);
+        assertThat(pairsOf(0)).isEmpty();
     }
 
     private void store(JsonNode... patients) {
