@@ -11,7 +11,7 @@ import { formatDate } from './reading/time.js';
 import { words } from './words.js';
 
 const COUNT = 50;
-const RECENT = [['_sort', '-_lastUpdated']];
+const RECENT = [['_sort', '-_lastUpdated'], ['_total', 'none']];
 /** Nobody knows a patient by one. */
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 

@@ -1,6 +1,5 @@
 package health.countersign.fhirapi.search;
 
-import health.countersign.fhir.search.DateCondition;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.entry.ResourceRepository;
@@ -13,6 +12,7 @@ final class ChangeOrderResourceScanner {
     private final ResourceRepository resources;
     private final String type;
     private final boolean latestFirst;
+    private final ChangeTimeWindow window;
     private long changed;
     private Version version;
 
@@ -20,20 +20,10 @@ final class ChangeOrderResourceScanner {
         this.resources = resources;
         this.type = query.type().orElseThrow();
         this.latestFirst = query.order().descending();
-        this.changed = latestFirst ? Long.MAX_VALUE : lastExcludedTime(query);
-        this.version = new Version(0, 0);
+        this.window = ChangeTimeWindow.of(query);
+        this.changed = latestFirst ? window.until() : window.from();
+        this.version = new Version(latestFirst ? Long.MAX_VALUE : 0, 0);
         query.page().after().ifPresent(this::resumeAfter);
-    }
-
-    /** Returns a time before all matches, so that polling for recent changes does not scan the older resources. */
-    private static long lastExcludedTime(SearchQuery query) {
-        return query.applied().stream()
-                .filter(parameter -> parameter.getKey().equals("_lastUpdated")
-                        && parameter.getValue().matches("g[et][^,]+"))
-                .mapToLong(parameter ->
-                        DateCondition.of(parameter.getValue()).interval().low() - 1)
-                .max()
-                .orElse(Long.MIN_VALUE);
     }
 
     private void resumeAfter(Cursor after) {
@@ -51,15 +41,21 @@ final class ChangeOrderResourceScanner {
     }
 
     List<CurrentResourceVersion> next(int limit) {
-        List<CurrentResourceVersion> next = latestFirst
+        List<CurrentResourceVersion> batch = latestFirst
                 ? resources.changedBefore(type, changed, version, limit)
                 : resources.changedAfter(type, changed, version, limit);
+        List<CurrentResourceVersion> next =
+                batch.stream().takeWhile(resource -> !isPastWindow(resource)).toList();
         if (!next.isEmpty()) {
             CurrentResourceVersion last = next.get(next.size() - 1);
             changed = last.changed();
             version = last.version();
         }
         return next;
+    }
+
+    private boolean isPastWindow(CurrentResourceVersion resource) {
+        return latestFirst ? resource.changed() < window.from() : resource.changed() > window.until();
     }
 
     /** Returns the cursor of the last resource that was read. */

@@ -17,9 +17,16 @@ import java.util.function.Predicate;
  * @param after the cursor of the last resource on the previous page
  * @param subset the elements of each resource to return
  */
-public record PageRequest(int count, Optional<Cursor> after, boolean total, ResourceSubsetter subset) {
+public record PageRequest(int count, Optional<Cursor> after, Total total, ResourceSubsetter subset) {
     private static final int DEFAULT_COUNT = 100;
     static final int MAX_COUNT = 1_000;
+
+    /** The values of {@code _total}, which says how much the client needs the number of matches. */
+    public enum Total {
+        NONE,
+        ESTIMATE,
+        ACCURATE
+    }
 
     /** Returns a request for the first page with default options. */
     public static PageRequest first() {
@@ -57,7 +64,7 @@ public record PageRequest(int count, Optional<Cursor> after, boolean total, Reso
     static final class Parser {
         private int count = DEFAULT_COUNT;
         private Optional<Cursor> after = Optional.empty();
-        private boolean total;
+        private Total total = Total.ESTIMATE;
         private boolean onlyCount;
         private final Set<String> elements = new HashSet<>();
         private ResourceSubsetter.Summary summary = ResourceSubsetter.Summary.FALSE;
@@ -66,9 +73,9 @@ public record PageRequest(int count, Optional<Cursor> after, boolean total, Reso
             switch (name) {
                 case "_count" -> count = count(value);
                 case SearchQuery.CURSOR -> after = Optional.of(Cursor.read(value));
-                case "_total" -> total = oneOf(value, List.of("none", "estimate", "accurate")) == 2;
+                case "_total" -> total = total(value, "accurate");
                 // The fhirpy client sends this parameter of the Aidbox server to count matches.
-                case "_totalMethod" -> total = oneOf(value, List.of("none", "estimate", "count")) == 2;
+                case "_totalMethod" -> total = total(value, "count");
                 case "_elements" -> elements.addAll(SearchQuery.list(value));
                 case "_summary" -> summary(value);
                 default -> {
@@ -84,6 +91,10 @@ public record PageRequest(int count, Optional<Cursor> after, boolean total, Reso
             } else {
                 summary = ResourceSubsetter.Summary.valueOf(value.toUpperCase(Locale.ROOT));
             }
+        }
+
+        private static Total total(String value, String accurate) {
+            return List.of(Total.values()).get(oneOf(value, List.of("none", "estimate", accurate)));
         }
 
         private static int oneOf(String value, List<String> values) {

@@ -2,7 +2,6 @@ package health.countersign.fhirapi.search;
 
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
-import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -174,7 +173,7 @@ public record ResourceSearch(
                             .flatMap(card -> resources.ofCard(card, type).stream())
                             .toList())
                     .or(() -> findByIndex(type, query.criteria()))
-                    .orElseGet(() -> all(type));
+                    .orElseGet(() -> all(query));
             return sorted(
                     query,
                     Stream.concat(members.stream().filter(access::allows), filter(stored, filters).stream())
@@ -187,7 +186,9 @@ public record ResourceSearch(
         if (candidates.isPresent()) {
             return sorted(query, filter(candidates.get(), filters));
         }
-        if (query.order().isByChange() && !query.page().total() && query.page().count() > 0) {
+        if (query.order().isByChange()
+                && query.page().total() != PageRequest.Total.ACCURATE
+                && query.page().count() > 0) {
             return scanInChangeOrder(query, filters);
         }
         OptionalLong count =
@@ -195,7 +196,7 @@ public record ResourceSearch(
         if (count.isPresent()) {
             return new SearchResult(List.of(), Optional.empty(), count);
         }
-        return sorted(query, filter(all(type), filters));
+        return sorted(query, filter(all(query), filters));
     }
 
     /** Returns a page of all readable resources on the cards, Patients first, with the providers they name. */
@@ -248,16 +249,24 @@ public record ResourceSearch(
     }
 
     private Optional<List<CurrentResourceVersion>> findByIndex(String type, List<Criterion> criteria) {
-        return criteria.stream()
-                .flatMap(criterion -> GlobalIndexKeyBuilder.of(type, criterion).stream())
-                .findFirst()
-                .map(ranges -> requireWithinLimit(resources.findInRanges(ranges, MAX_RESOURCES + 1)))
+        return new SelectiveIndexSearch(resources)
+                .candidates(type, criteria)
                 .or(() -> new SearchPredicateFactory(resources, baseUrl, Optional.empty())
                         .directoryReferrers(type, criteria));
     }
 
-    private List<CurrentResourceVersion> all(String type) {
-        return requireWithinLimit(resources.changedAfter(type, Long.MIN_VALUE, new Version(0, 0), MAX_RESOURCES + 1));
+    /** Returns all resources of the searched type that were last changed in the searched period. */
+    private List<CurrentResourceVersion> all(SearchQuery query) {
+        if (isWide(query)) {
+            throw tooWide(MAX_RESOURCES + " resources");
+        }
+        ChangeTimeWindow window = ChangeTimeWindow.of(query);
+        return resources.changedAfter(query.type().orElseThrow(), window.from(), new Version(0, 0), MAX_RESOURCES);
+    }
+
+    private boolean isWide(SearchQuery query) {
+        ChangeTimeWindow window = ChangeTimeWindow.of(query);
+        return resources.hasMoreThan(query.type().orElseThrow(), window.from(), window.until(), MAX_RESOURCES);
     }
 
     static List<CurrentResourceVersion> requireWithinLimit(List<CurrentResourceVersion> found) {
@@ -361,17 +370,20 @@ public record ResourceSearch(
     }
 
     /**
-     * Returns the total number of matches. Returns empty only if counting them would require examining more resources
-     * than one search is allowed to examine.
+     * Returns the total number of matches. Returns empty if the client does not want it, or if counting the matches
+     * would require examining more resources than one search is allowed to examine.
      */
     private OptionalLong total(SearchQuery query, List<SearchPredicate> filters) {
+        if (query.page().total() == PageRequest.Total.NONE) {
+            return OptionalLong.empty();
+        }
         String type = query.type().orElseThrow();
         OptionalLong count = query.isUnfiltered() ? access.count(type) : OptionalLong.empty();
         if (count.isPresent()) {
             return count;
         }
-        return resources.hasMoreThan(type, MAX_RESOURCES)
+        return isWide(query)
                 ? OptionalLong.empty()
-                : OptionalLong.of(filter(all(type), filters).size());
+                : OptionalLong.of(filter(all(query), filters).size());
     }
 }

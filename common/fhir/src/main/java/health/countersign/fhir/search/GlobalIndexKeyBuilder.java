@@ -152,7 +152,11 @@ public final class GlobalIndexKeyBuilder {
         List<String> parts = SearchValueSyntax.split(value, '|');
         String code = SearchValueSyntax.unescape(
                 parts.size() == 1 ? value : String.join("|", parts.subList(1, parts.size())));
-        return code.isEmpty() ? Optional.empty() : Optional.of(Range.withPrefix(IndexedSearchValues.toStored(code)));
+        // A tab separates the code from its system, so the range excludes longer codes that start with this one.
+        String stored = IndexedSearchValues.toStored(code);
+        return code.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Range(stored, stored + IndexedSearchValues.TAB + LAST));
     }
 
     private static Optional<Range> date(String value) {

@@ -294,9 +294,31 @@ public record ResourceRepository(SqlSession session) {
                 .orElseThrow();
     }
 
-    /** Returns whether there are more than {@code threshold} entries of a type, without counting them all. */
-    public boolean hasMoreThan(String type, int threshold) {
-        return session.exists("SELECT 1 FROM resources WHERE type = ? LIMIT 1 OFFSET ?", type, threshold);
+    /**
+     * Returns whether more than {@code threshold} entries of a type were last modified in a period, without counting
+     * them all. Both ends of the period are inclusive, and are given in epoch milliseconds.
+     */
+    public boolean hasMoreThan(String type, long from, long until, int threshold) {
+        return session.exists(
+                "SELECT 1 FROM resources WHERE type = ? AND changed BETWEEN ? AND ? ORDER BY changed LIMIT 1 OFFSET ?",
+                type,
+                from,
+                until,
+                threshold);
+    }
+
+    /** Returns the number of search index keys in the ranges. The count stops at {@code limit} for each range. */
+    public long countKeys(List<GlobalIndexKeyBuilder.Range> ranges, int limit) {
+        return ranges.stream()
+                .mapToLong(range -> session.one(
+                                "SELECT count(*) FROM (SELECT 1 FROM resource_keys WHERE key >= ? AND key < ?"
+                                        + " LIMIT ?) counted",
+                                row -> row.getLong(1),
+                                range.start(),
+                                range.end(),
+                                limit)
+                        .orElseThrow())
+                .sum();
     }
 
     /** Returns the content of the current version. */

@@ -208,9 +208,11 @@ public abstract class StoredResourceContract extends MatchIndexContract {
 
         assertThat(findByIdentifier("same")).containsExactly(listed);
         assertThat(sorted(true, Optional.empty())).containsExactly("1");
-        assertThat(database.<Boolean>read(session -> new ResourceRepository(session).hasMoreThan("Condition", 0)))
+        assertThat(database.<Boolean>read(
+                        session -> new ResourceRepository(session).hasMoreThan("Condition", 0, Long.MAX_VALUE, 0)))
                 .isTrue();
-        assertThat(database.<Boolean>read(session -> new ResourceRepository(session).hasMoreThan("Condition", 1)))
+        assertThat(database.<Boolean>read(
+                        session -> new ResourceRepository(session).hasMoreThan("Condition", 0, Long.MAX_VALUE, 1)))
                 .isFalse();
     }
 
@@ -321,7 +323,9 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     }
 
     private List<CurrentResourceVersion> findByIdentifier(String identifier) {
-        Criterion wanted = Criterion.of("Condition", "identifier", identifier).orElseThrow();
+        // Each stored identifier ends with these two characters, which a database cannot store as text.
+        Criterion wanted =
+                Criterion.of("Condition", "identifier", identifier + "\ud800\0").orElseThrow();
         return database.read(session -> new ResourceRepository(session)
                 .findInRanges(GlobalIndexKeyBuilder.of("Condition", wanted).orElseThrow(), 10));
     }
