@@ -14,6 +14,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A database connection with a cache of prepared statements. Not thread-safe. */
 public final class SqlSession implements AutoCloseable {
@@ -22,6 +24,8 @@ public final class SqlSession implements AutoCloseable {
     public interface RowMapper<T> {
         T read(ResultSet row) throws SQLException;
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(SqlSession.class);
 
     private final Connection connection;
     private static final String ROLLBACK = "ROLLBACK";
@@ -258,6 +262,8 @@ public final class SqlSession implements AutoCloseable {
     private PreparedStatement prepare(String sql) throws SQLException {
         PreparedStatement statement = prepared.get(sql);
         if (statement == null) {
+            // The text has only placeholders for the values, so it contains no patient data.
+            LOG.atTrace().addKeyValue("sql", sql).log("preparing a statement");
             statement = connection.prepareStatement(sql);
             prepared.put(sql, statement);
         }
