@@ -94,7 +94,7 @@ class NewConsortiumIT {
     }
 
     @Test
-    void loadImportsAPatientAndReportsRateAndCpuTime() throws Exception {
+    void loadImportsAPatientAndReportsRateCpuTimeAndReadLatencies() throws Exception {
         try (InputStream patient = NewConsortiumIT.class.getResourceAsStream("/patients/patient-1.json.gz")) {
             Files.copy(patient, directory.resolve("patient-1.json.gz"));
         }
@@ -106,6 +106,7 @@ class NewConsortiumIT {
                 cli.clients().files().directory().toString(),
                 "--import",
                 directory.toString(),
+                "--reads",
                 "--warm-up",
                 "0",
                 "--changes",
@@ -113,7 +114,10 @@ class NewConsortiumIT {
 
         assertThat(result.ok().text())
                 .containsPattern("imported +\\d{2,} resources of 1 patients .* resources/s with 4 clients")
-                .containsPattern("CPU java \\d+ .* per 1,000 resources");
+                .containsPattern("CPU java \\d+ .* per 1,000 resources")
+                .containsPattern("first view of a chart +p50 +[\\d,.]+ ")
+                .containsPattern("\\$match +p50 ")
+                .containsPattern("possible-duplicates +p50 ");
     }
 
     @Test

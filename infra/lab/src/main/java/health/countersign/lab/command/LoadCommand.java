@@ -16,6 +16,7 @@ import health.countersign.lab.load.LoadResult;
 import health.countersign.lab.load.LoadRun;
 import health.countersign.lab.load.LoadSettings;
 import health.countersign.lab.load.MeasuredProcesses;
+import health.countersign.lab.load.ReadBenchmark;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalPorts;
@@ -48,6 +49,7 @@ import picocli.CommandLine.ParentCommand;
             "  countersign load --find-rate --rate 100 --changes 4000",
             "  countersign load --fhir 32 --cards 50 --warm-up 2000 --changes 4000",
             "  countersign load --import patients --warm-up 10000 --changes 10000",
+            "  countersign load --dir data --reads",
             "  countersign load --organizations 60 --rate 15 --warm-up 600 --changes 600",
             "  countersign load --real-ledger --rate 400 --changes 20000",
             "  countersign load --dir data --process 4711"
@@ -126,6 +128,12 @@ public final class LoadCommand extends ConsoleCommand {
                     + " The options --changes and --warm-up then count resources, and --fhir sets the number of"
                     + " clients (default: " + IMPORT_CLIENTS + ").")
     private Optional<Path> importFolder = Optional.empty();
+
+    @Option(
+            names = "--reads",
+            description = "Instead of sending changes, measure the latency of patient searches, charts, summaries and"
+                    + " work lists. Use it with --dir on a consortium that has patients, or after --import.")
+    private boolean reads;
 
     @Option(
             names = "--organizations",
@@ -259,9 +267,8 @@ public final class LoadCommand extends ConsoleCommand {
             Console console, LoadSettings settings, ConsortiumDirectoryLayout files, Optional<LoadResult> single)
             throws Exception {
         try (DemoClientSession demoSession = new DemoClientSession(files)) {
-            if (importWorkload.isPresent()) {
-                new ImportBenchmark(demoSession.clients(), console, fhirClients.orElse(IMPORT_CLIENTS))
-                        .run(importWorkload.get(), settings, MeasuredProcesses.of(processes, files));
+            if (importWorkload.isPresent() || reads) {
+                importAndRead(console, settings, demoSession);
                 return ExitCode.OK;
             }
             console.line(("%,d changes of %,d bytes across %,d cards, %s distribution, %.0f changes/s, signature"
@@ -290,6 +297,20 @@ public final class LoadCommand extends ConsoleCommand {
         }
     }
 
+    private void importAndRead(Console console, LoadSettings settings, DemoClientSession demoSession) throws Exception {
+        if (importWorkload.isPresent()) {
+            new ImportBenchmark(demoSession.clients(), console, fhirClients.orElse(IMPORT_CLIENTS))
+                    .run(
+                            importWorkload.get(),
+                            settings,
+                            MeasuredProcesses.of(
+                                    processes, demoSession.clients().files()));
+        }
+        if (reads) {
+            new ReadBenchmark(demoSession.clients(), console).run();
+        }
+    }
+
     private ImportWorkload readPatients(Path folder) {
         if (findRate || realLedger) {
             throw CommandFailure.usage("--import cannot be combined with --find-rate or --real-ledger");
@@ -304,6 +325,9 @@ public final class LoadCommand extends ConsoleCommand {
     }
 
     private LoadSettings settings() {
+        if (reads && (findRate || (directory == null && importFolder.isEmpty()))) {
+            throw CommandFailure.usage("--reads requires --dir or --import, and cannot be combined with --find-rate");
+        }
         if (fhirClients.filter(clients -> clients < 1).isPresent()) {
             throw CommandFailure.usage("the number of clients for --fhir must be at least 1");
         }
