@@ -114,9 +114,7 @@ public final class DemoRun {
     private FhirBulkImporter.Result submit(ConsortiumClients clients, List<SourceEntry> entries, Runnable atMidpoint) {
         int total = entries.size();
         try (ProgressReporter progress = new MidpointTrigger(console.progress("entries", total), total, atMidpoint)) {
-            return newImport(clients, settings.inFlight(), progress)
-                    .run(entries)
-                    .await();
+            return newImport(clients, settings.inFlight(), progress).run(entries);
         }
     }
 

@@ -21,7 +21,6 @@ public final class DemoBundleImporter {
         PrintWriter discard = new PrintWriter(Writer.nullWriter());
         return DemoRun.newImport(clients, CONCURRENCY, new Console(discard, discard, false).progress("entries", 0))
                 .run(FhirFileReader.readFile("patient.json", new ByteArrayInputStream(bundle)))
-                .await()
                 .results()
                 .stream()
                 .filter(result -> !result.isOnCard())

@@ -17,7 +17,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -113,7 +112,7 @@ class DemoReportTest {
 
     /** Returns an import result with the given entries and one duplicate entry. */
     private static FhirBulkImporter.Result submitted(EntryResult... results) {
-        return new FhirBulkImporter.Result(List.of(results), 1, Map.of(), List.of(), List.of(), List.of());
+        return new FhirBulkImporter.Result(List.of(results), 1, List.of());
     }
 
     private static EntryResult result(int position, State state, String reason) throws Exception {

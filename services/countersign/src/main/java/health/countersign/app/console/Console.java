@@ -83,6 +83,18 @@ public final class Console {
         return terminal ? new BarProgress(task, total) : new LineProgress(task, total, this::note, System::nanoTime);
     }
 
+    /**
+     * Returns a progress reporter like {@link #progress} that also shows the rate and the estimated remaining time.
+     *
+     * @param unit the plural name of the counted units, such as {@code resources}
+     */
+    public ProgressReporter progressWithRate(String task, long total, String unit) {
+        // A progress bar always shows both.
+        return terminal
+                ? progress(task, total)
+                : new RateProgress(progress(task, total), unit, total, System::nanoTime);
+    }
+
     // The SystemConsoleNull warning is suppressed because the null check is needed: System.console() can return null on
     // JDK 17 to 21.
     @SuppressWarnings("SystemConsoleNull")

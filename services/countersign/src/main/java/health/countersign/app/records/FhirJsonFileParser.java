@@ -83,12 +83,45 @@ final class FhirJsonFileParser {
         if (begin == text.length) {
             failures.add(ReadFailure.ofFile(file, "the file is empty"));
         } else if (isNdjson(begin)) {
-            for (int from = begin; from < text.length; from = end(end(from, false), true)) {
-                parseDocuments(from, end(from, false));
-            }
+            parseLines(0);
         } else {
             parseDocuments(0, text.length);
         }
+    }
+
+    /**
+     * Parses each line of the text separately.
+     *
+     * @param firstPosition the position of the text's first resource in its file
+     * @return the position of the resource that follows the text
+     */
+    int parseLines(int firstPosition) {
+        position = firstPosition;
+        for (int from = end(0, true); from < text.length; from = end(end(from, false), true)) {
+            parseDocuments(from, end(from, false));
+        }
+        return position;
+    }
+
+    /**
+     * Returns whether the text proves that a longer file which starts with it is NDJSON. It does if its first line is a
+     * complete JSON document. If the file has an NDJSON extension, any two consecutive complete lines are enough.
+     */
+    boolean startsNdjson() {
+        boolean previousComplete = true;
+        for (int from = end(0, true); from < text.length; from = end(end(from, false), true)) {
+            boolean complete = isComplete(from, end(from, false));
+            if ((complete && previousComplete) || !hasNdjsonName()) {
+                return complete;
+            }
+            previousComplete = complete;
+        }
+        return false;
+    }
+
+    private boolean hasNdjsonName() {
+        String name = file.toLowerCase(Locale.ROOT).replaceFirst("\\.gz$", "");
+        return name.endsWith(".ndjson") || name.endsWith(".jsonl");
     }
 
     /**
@@ -103,7 +136,7 @@ final class FhirJsonFileParser {
         return end;
     }
 
-    private static boolean isLineEnd(byte each) {
+    static boolean isLineEnd(byte each) {
         return each == '\n' || each == '\r';
     }
 
@@ -117,10 +150,8 @@ final class FhirJsonFileParser {
      */
     private boolean isNdjson(int begin) {
         int end = end(begin, false);
-        String name = file.toLowerCase(Locale.ROOT).replaceFirst("\\.gz$", "");
-        boolean hasNdjsonName = name.endsWith(".ndjson") || name.endsWith(".jsonl");
         return end(end, true) < text.length
-                && (isComplete(begin, end) || (hasNdjsonName && !isComplete(begin, text.length)));
+                && (isComplete(begin, end) || (hasNdjsonName() && !isComplete(begin, text.length)));
     }
 
     /** Returns whether the given range of the text is exactly one JSON object or array. */
@@ -249,7 +280,7 @@ final class FhirJsonFileParser {
             StructureValidator.r4().check(resource).stream()
                     .map(finding -> finding.expression().replaceAll("\\[\\d+]", "") + ": " + finding.message())
                     .distinct()
-                    .forEach(mistake -> mistakes.add(mistake, entry.location()));
+                    .forEach(mistake -> mistakes.add(mistake, entry.location(), 1));
         } catch (MalformedException malformed) {
             add(JsonSyntaxError.find(text, from, to)
                     .orElseGet(() -> new JsonSyntaxError(from, malformed.getMessage())));

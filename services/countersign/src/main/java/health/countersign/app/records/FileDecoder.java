@@ -1,8 +1,6 @@
 package health.countersign.app.records;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -10,13 +8,9 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
 
-/** Reads a text file, decompresses it if it is gzipped, and converts it from its original encoding to UTF-8. */
+/** Converts the text of a file from its original encoding to UTF-8. */
 final class FileDecoder {
-    /** The maximum size of a file's uncompressed text. Larger files are rejected. */
-    static final int MAX_BYTES = 256 * 1024 * 1024;
-
     private static final Charset UTF_32 = Charset.forName("UTF-32");
     private static final Charset WINDOWS = Charset.forName("windows-1252");
 
@@ -40,30 +34,6 @@ final class FileDecoder {
         }
     }
 
-    /** Returns the uncompressed bytes of a file. */
-    static byte[] readBytes(InputStream file) throws IOException {
-        byte[] raw = readLimited(file);
-        if (isGzip(raw)) {
-            try (InputStream unzipped = new GZIPInputStream(new ByteArrayInputStream(raw))) {
-                raw = readLimited(unzipped);
-            } catch (UndecodableFileException tooLarge) {
-                throw tooLarge;
-            } catch (IOException damaged) {
-                throw new UndecodableFileException("the gzip file is damaged or incomplete");
-            }
-        }
-        return raw;
-    }
-
-    private static byte[] readLimited(InputStream file) throws IOException {
-        byte[] raw = file.readNBytes(MAX_BYTES + 1);
-        if (raw.length > MAX_BYTES) {
-            throw new UndecodableFileException(
-                    "the file exceeds the limit of 256 MB of uncompressed text; split it into smaller files");
-        }
-        return raw;
-    }
-
     /** Returns the whole text in UTF-8, without a byte order mark. */
     static byte[] decode(byte[] raw) throws UndecodableFileException {
         if (startsWith(raw, 0xef, 0xbb, 0xbf)) {
@@ -73,7 +43,19 @@ final class FileDecoder {
         if (wide.isPresent()) {
             return toUtf8(raw, wide.get());
         }
-        return isValidIn(raw, StandardCharsets.UTF_8) ? raw : decodeWindows(raw);
+        return decodeUtf8OrWindows(raw, 0);
+    }
+
+    /**
+     * Returns UTF-8 or Windows-1252 text in UTF-8, without a byte order mark.
+     *
+     * @param linesBefore the number of lines that precede this text in its file
+     */
+    static byte[] decodeUtf8OrWindows(byte[] raw, int linesBefore) throws UndecodableFileException {
+        if (startsWith(raw, 0xef, 0xbb, 0xbf)) {
+            return decodeUtf8OrWindows(Arrays.copyOfRange(raw, 3, raw.length), linesBefore);
+        }
+        return isValidIn(raw, StandardCharsets.UTF_8) ? raw : decodeWindows(raw, linesBefore);
     }
 
     /** Returns the variant of UTF-16 or UTF-32 that the first bytes of a text indicate, if any. */
@@ -116,7 +98,7 @@ final class FileDecoder {
         return charset.newDecoder().decode(ByteBuffer.wrap(raw));
     }
 
-    private static boolean isValidIn(byte[] raw, Charset charset) {
+    static boolean isValidIn(byte[] raw, Charset charset) {
         try {
             decodeStrictly(raw, charset);
             return true;
@@ -129,7 +111,7 @@ final class FileDecoder {
      * Converts Windows-1252 text to UTF-8. Fails if a byte is ambiguous, because it stands for a different character in
      * another Windows code page.
      */
-    private static byte[] decodeWindows(byte[] raw) throws UndecodableFileException {
+    private static byte[] decodeWindows(byte[] raw, int linesBefore) throws UndecodableFileException {
         int run = 0;
         for (int i = 0; i < raw.length; i++) {
             run = raw[i] < 0 ? run + 1 : 0;
@@ -138,7 +120,7 @@ final class FileDecoder {
                 throw new UndecodableFileException(
                         ("line %d, column %d: the file is not UTF-8, and the encoding of this"
                                         + " character is ambiguous; save the file as UTF-8")
-                                .formatted(location.line(), location.column()));
+                                .formatted(linesBefore + location.line(), location.column()));
             }
         }
         return toUtf8(raw, WINDOWS);

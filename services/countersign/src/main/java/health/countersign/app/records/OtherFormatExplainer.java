@@ -18,6 +18,9 @@ public final class OtherFormatExplainer {
      * @param paths the paths that the user named; files inside a folder are not examined
      */
     public static FhirFileContents explain(FhirFileContents contents, List<Path> paths) {
+        if (contents.failures().isEmpty()) {
+            return contents;
+        }
         Set<String> unread = contents.failures().stream().map(ReadFailure::file).collect(Collectors.toSet());
         contents.entries().forEach(entry -> unread.remove(entry.file()));
         List<ReadFailure> failures = new ArrayList<>(contents.failures());

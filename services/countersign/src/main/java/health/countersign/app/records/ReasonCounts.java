@@ -1,6 +1,6 @@
 package health.countersign.app.records;
 
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -9,12 +9,25 @@ import java.util.stream.Stream;
  * reason, it keeps the first entry as an example.
  */
 public final class ReasonCounts {
-    private final Map<String, Count> counts = new TreeMap<>();
+    private final NavigableMap<String, Count> counts = new TreeMap<>();
+    private final int maxReasons;
 
-    private record Count(int number, String first) {}
+    private record Count(long number, String first) {}
 
-    public void add(String reason, String entry) {
-        counts.merge(reason, new Count(1, entry), (one, other) -> new Count(one.number() + 1, one.first()));
+    /** Creates a counter that retains only the first {@code maxReasons} reasons in alphabetical order. */
+    public ReasonCounts(int maxReasons) {
+        this.maxReasons = maxReasons;
+    }
+
+    /** Counts {@code number} more entries, of which {@code entry} is the first. */
+    public void add(String reason, String entry, long number) {
+        counts.merge(
+                reason,
+                new Count(number, entry),
+                (one, other) -> new Count(one.number() + other.number(), one.first()));
+        if (counts.size() > maxReasons) {
+            counts.pollLastEntry();
+        }
     }
 
     /**

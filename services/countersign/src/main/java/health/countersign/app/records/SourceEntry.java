@@ -102,8 +102,13 @@ public record SourceEntry(
     }
 
     /** Returns a copy with the given fullUrl. */
-    SourceEntry withFullUrl(String url) {
+    public SourceEntry withFullUrl(String url) {
         return new SourceEntry(file, position, url, standalone, type, id, searches, references, subjects, body);
+    }
+
+    /** Returns a copy with the given body. */
+    public SourceEntry withBody(Bytes bytes) {
+        return new SourceEntry(file, position, fullUrl, standalone, type, id, searches, references, subjects, bytes);
     }
 
     public static boolean isUuid(String id) {

@@ -1,12 +1,16 @@
 package health.countersign.app.submit;
 
+import static health.countersign.app.submit.IdScopeResolver.ADDRESS;
+import static health.countersign.app.submit.IdScopeResolver.UUID_PREFIX;
+
 import health.countersign.app.records.SourceEntry;
+import health.countersign.app.spill.MappedHashTable;
+import health.countersign.app.spill.MappedLongArray;
+import health.countersign.app.spill.ScratchSpace;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,83 +20,84 @@ import java.util.stream.Stream;
 
 /** Resolves references across all files (FHIR R4, section 2.36.4.1). An ambiguous reference stays unresolved. */
 final class CrossFileReferenceResolver {
-    private static final Pattern ADDRESS =
-            Pattern.compile("(https?://.+)/([A-Z][A-Za-z]{1,63}/[A-Za-z0-9.-]{1,64})(?:/_history/.*)?");
     private static final Pattern VERSION = Pattern.compile("/_history/[A-Za-z0-9.-]{1,64}$");
-    private static final String UUID_PREFIX = "urn:uuid:";
-    private static final String AMBIGUOUS = "";
+    private static final long UNKNOWN = -1;
+    private static final long AMBIGUOUS = -2;
 
-    private final Map<String, SourceResourceHistory> items = new LinkedHashMap<>();
-    private final Map<String, SourceResourceHistory> names = new HashMap<>();
-    private final Map<String, String> servers = new HashMap<>();
-    private final Set<String> conflicting = new HashSet<>();
+    private final IdScopeResolver scopes;
+    private final ResourceGraph graph;
+    private final MappedHashTable resources;
+    private final MappedLongArray repeated;
 
-    private CrossFileReferenceResolver() {}
+    /** The resource for each name. Only names that a reference may look up are stored, which is a small share. */
+    private final MappedHashTable names;
 
-    /** Returns the resources of all entries in file order, with their references resolved. */
-    static List<SourceResourceHistory> of(List<SourceEntry> entries) {
-        CrossFileReferenceResolver index = new CrossFileReferenceResolver();
-        index.findConflictingFolders(entries);
-        entries.forEach(index::add);
-        index.items.values().forEach(item -> item.versions.forEach(version -> index.link(item, version)));
-        return ExportedResourceVersionMerger.merge(List.copyOf(index.items.values()));
+    private final MappedHashTable serverNumbers;
+    private final MappedHashTable servers;
+    private long serversRecorded;
+
+    private CrossFileReferenceResolver(ScratchSpace space, EntryStore entries) {
+        this.scopes = IdScopeResolver.create(space, entries);
+        this.graph = new ResourceGraph(space, entries, scopes);
+        this.resources = space.newTable();
+        this.repeated = space.newArray();
+        this.names = space.newTable();
+        this.serverNumbers = space.newTable();
+        this.servers = space.newTable();
     }
 
-    /**
-     * Finds the folders in which two files use the same id for different resources. Normally a folder is treated as a
-     * single export, so that its files can reference each other's resources by id. These folders cannot be treated that
-     * way.
-     */
-    private void findConflictingFolders(List<SourceEntry> entries) {
-        Map<String, SourceEntry> first = new HashMap<>();
-        entries.stream().filter(SourceEntry::standalone).forEach(entry -> {
-            SourceEntry other = first.putIfAbsent(folder(entry) + entry.name(), entry);
-            if (other != null
-                    && !other.file().equals(entry.file())
-                    && !other.body().equals(entry.body())) {
-                conflicting.add(folder(entry));
-            }
-        });
+    /** Returns the resources of all entries, with their references resolved. */
+    static ResourceGraph resolve(ScratchSpace space, EntryStore entries) {
+        CrossFileReferenceResolver resolver = new CrossFileReferenceResolver(space, entries);
+        entries.scan("collecting references", (entry, number) -> resolver.collectReferences(entry));
+        entries.scan("indexing resources", resolver::add);
+        entries.scan("resolving references", resolver::link);
+        ExportedResourceVersionMerger.merge(space, resolver.graph);
+        return resolver.graph;
     }
 
-    private static String folder(SourceEntry entry) {
-        return entry.file().substring(0, entry.file().lastIndexOf('/') + 1);
+    private void collectReferences(SourceEntry entry) {
+        String scope = scopes.of(entry);
+        entry.references().forEach(text -> recordServer(entry, text));
+        for (String text : referencesOf(entry)) {
+            candidates(entry, scope, text).forEach(name -> names.putIfAbsent(name, UNKNOWN));
+        }
     }
 
-    private String scope(SourceEntry entry) {
-        Matcher address = ADDRESS.matcher(entry.fullUrl());
-        return address.matches()
-                ? address.group(1)
-                : entry.standalone() && !conflicting.contains(folder(entry)) ? "folder " + folder(entry) : entry.file();
+    private static Set<String> referencesOf(SourceEntry entry) {
+        Set<String> texts = new LinkedHashSet<>(entry.references());
+        texts.addAll(entry.subjects());
+        return texts;
     }
 
-    private void add(SourceEntry entry) {
-        String scope = scope(entry);
-        String uuid = entry.fullUrl().startsWith(UUID_PREFIX)
-                ? entry.fullUrl()
-                : SourceEntry.isUuid(entry.id()) ? UUID_PREFIX + entry.id() : "";
+    private void add(SourceEntry entry, long number) {
+        String scope = scopes.of(entry);
+        String uuid = IdScopeResolver.uuidUrl(entry);
         String key = uuid.isEmpty() ? scope + "/" + entry.name() : uuid + " " + entry.type();
-        SourceResourceHistory item =
-                items.computeIfAbsent(key, name -> new SourceResourceHistory(uuid.isEmpty() ? scope : ""));
-        if (item.versions.isEmpty() || !item.latest().body().equals(entry.body())) {
-            item.versions.add(entry);
+        long resource = resources.putIfAbsent(key, number);
+        if (!graph.addVersion(resource, number)) {
+            repeated.mark(number);
         }
         Stream.concat(Stream.of(entry.name(), UUID_PREFIX + entry.id()), entry.searches().stream())
                 .forEach(name -> {
-                    register(scope + "/" + name, item);
-                    register("in " + entry.file() + "/" + name, item);
+                    register(scope + "/" + name, resource);
+                    register("in " + entry.file() + "/" + name, resource);
                 });
         Stream.concat(Stream.of(entry.fullUrl(), uuid), entry.searches().stream())
                 .filter(name -> !name.isEmpty())
-                .forEach(name -> register(name, item));
+                .forEach(name -> register(name, resource));
         if (SourceEntry.isUuid(entry.id())) {
-            register(entry.name(), item);
+            register(entry.name(), resource);
         }
-        entry.references().forEach(text -> recordServer(entry, text));
     }
 
-    private void register(String name, SourceResourceHistory item) {
-        names.merge(name, item, (one, other) -> one == other ? one : new SourceResourceHistory(AMBIGUOUS));
+    private void register(String name, long resource) {
+        names.update(name, known -> {
+            if (known == UNKNOWN) {
+                return resource;
+            }
+            return known == 0 || known == resource ? known : AMBIGUOUS;
+        });
     }
 
     /**
@@ -110,21 +115,34 @@ final class CrossFileReferenceResolver {
         }
     }
 
-    private void recordServer(String name, String server) {
-        servers.merge(name, server, (one, other) -> one.equals(other) ? one : AMBIGUOUS);
+    private void recordServer(String name, String url) {
+        serversRecorded++;
+        long server = serverNumbers.putIfAbsent(url, serversRecorded);
+        servers.update(name, known -> known == 0 || known == server ? server : AMBIGUOUS);
     }
 
-    private void link(SourceResourceHistory item, SourceEntry from) {
-        Stream.concat(from.references().stream(), from.subjects().stream()).forEach(text -> {
-            SourceResourceHistory target = find(from, VERSION.matcher(text).replaceFirst(""));
-            if (target != null && target != item && !target.versions.isEmpty()) {
-                item.targets.put(text, target);
-            }
-        });
+    private void link(SourceEntry from, long number) {
+        Set<String> texts = referencesOf(from);
+        if (repeated.isSet(number) || texts.isEmpty()) {
+            return;
+        }
+        long resource = graph.resourceOf(number);
+        String scope = scopes.of(from);
+        Map<String, Long> targets = graph.targets(resource);
+        for (String text : texts) {
+            candidates(from, scope, text).stream()
+                    .map(names::get)
+                    .filter(target -> target != UNKNOWN)
+                    .findFirst()
+                    .filter(target -> target != AMBIGUOUS && target != resource)
+                    .ifPresent(target -> targets.put(text, target));
+        }
+        graph.setTargets(resource, targets);
     }
 
-    private SourceResourceHistory find(SourceEntry from, String text) {
-        String scope = scope(from);
+    /** Returns the names under which the target of a reference may be registered, in order of precedence. */
+    private List<String> candidates(SourceEntry from, String scope, String reference) {
+        String text = VERSION.matcher(reference).replaceFirst("");
         String plain = text.contains("?identifier=") ? URLDecoder.decode(text, StandardCharsets.UTF_8) : text;
         Matcher address = ADDRESS.matcher(text);
         boolean atServer = scope.startsWith("http");
@@ -134,13 +152,9 @@ final class CrossFileReferenceResolver {
         }
         candidates.add(plain);
         String local = address.matches() ? address.group(2) : text;
-        if ((address.matches() || atServer) && !AMBIGUOUS.equals(servers.get(from.file() + " " + local))) {
+        if ((address.matches() || atServer) && servers.get(from.file() + " " + local) != AMBIGUOUS) {
             candidates.add((atServer ? from.file() : scope) + "/" + local);
         }
-        return candidates.stream()
-                .map(names::get)
-                .filter(found -> found != null)
-                .findFirst()
-                .orElse(null);
+        return candidates;
     }
 }

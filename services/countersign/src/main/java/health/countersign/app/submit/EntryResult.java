@@ -21,14 +21,14 @@ public record EntryResult(SourceEntry entry, State state, String change, String 
         UNDECIDED,
         /** The entry was skipped, because its patient cannot be determined or its resource type is not supported. */
         LEFT_OUT,
-        REFUSED
-    }
+        REFUSED;
 
-    EntryResult worst(EntryResult other) {
-        return state.compareTo(other.state) < 0 ? other : this;
+        boolean isOnCard() {
+            return compareTo(UNDECIDED) < 0;
+        }
     }
 
     public boolean isOnCard() {
-        return state.compareTo(State.UNDECIDED) < 0;
+        return state.isOnCard();
     }
 }

@@ -1,18 +1,20 @@
 package health.countersign.app.submit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.app.records.SourceEntry;
+import health.countersign.app.spill.MappedHashTable;
+import health.countersign.app.spill.MappedLongArray;
+import health.countersign.app.spill.ScratchSpace;
 import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.ResourceIdCollisionDetector;
 import health.countersign.rules.rule.ReferenceRules;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 
 /**
  * Merges the copies of a resource from several exports, such as nightly files, into one resource with several versions.
@@ -22,72 +24,112 @@ import java.util.Set;
  * and the server would store them as the current version.
  */
 final class ExportedResourceVersionMerger {
-    private final Map<String, List<SourceResourceHistory>> byName = new HashMap<>();
-    private final Map<SourceResourceHistory, SourceResourceHistory> successors = new HashMap<>();
+    private final ResourceGraph graph;
 
-    private ExportedResourceVersionMerger() {}
+    /** Assigns a number to each linked list of resources that may be copies of each other. */
+    private final MappedHashTable lists;
 
-    /**
-     * Returns the given resources, after merging the copies of each resource from different files into one version
-     * history.
-     */
-    static List<SourceResourceHistory> merge(List<SourceResourceHistory> items) {
-        ExportedResourceVersionMerger merger = new ExportedResourceVersionMerger();
-        items.stream()
-                .sorted(Comparator.comparing(item -> !item.latest().isPatient()))
-                .filter(item -> item.hasFileScopedId())
-                .forEach(merger::add);
-        List<SourceResourceHistory> latest = new ArrayList<>(items);
-        latest.removeAll(merger.successors.keySet());
-        latest.forEach(item -> item.targets.replaceAll((text, target) -> merger.latest(target)));
-        latest.forEach(item -> item.targets.values().remove(item));
-        return latest;
+    private final MappedLongArray firstElements;
+    private final MappedLongArray nextElements;
+
+    private ExportedResourceVersionMerger(ScratchSpace space, ResourceGraph graph) {
+        this.graph = graph;
+        this.lists = space.newTable();
+        this.firstElements = space.newArray();
+        this.nextElements = space.newArray();
     }
 
-    private void add(SourceResourceHistory item) {
-        List<SourceResourceHistory> others =
-                byName.computeIfAbsent(item.latest().name(), name -> new ArrayList<>());
-        others.stream().filter(other -> isEarlier(other, item)).findFirst().ifPresent(other -> {
-            others.remove(other);
-            successors.put(other, item);
-            item.prependVersions(other);
+    /** Merges the copies of each resource from different files into one version history. */
+    static void merge(ScratchSpace space, ResourceGraph graph) {
+        ExportedResourceVersionMerger merger = new ExportedResourceVersionMerger(space, graph);
+        MappedHashTable nameCounts = space.newTable();
+        graph.scan("matching patients", (latest, resource) -> {
+            nameCounts.update(latest.name(), count -> count + 1);
+            if (latest.isPatient() && merger.hasFileScopedId(latest, resource)) {
+                merger.add(latest.name(), resource);
+            }
         });
-        others.add(item);
+        graph.scan("matching versions", (latest, resource) -> {
+            if (nameCounts.get(latest.name()) > 1
+                    && !latest.isPatient()
+                    && canHaveCopies(latest)
+                    && merger.hasFileScopedId(latest, resource)) {
+                merger.add(latest.name() + " " + merger.subjectsKey(resource), resource);
+            }
+        });
     }
 
-    private boolean isEarlier(SourceResourceHistory other, SourceResourceHistory item) {
-        JsonNode before = FhirJsonCodec.read(other.latest().body());
-        JsonNode after = FhirJsonCodec.read(item.latest().body());
-        return item.latest().isPatient()
-                ? PatientUpdatePolicy.isSameExportedPatient(before, after)
-                : hasSameSubjects(other, item) && ResourceIdCollisionDetector.isLikelyMatch(before, after);
+    /** A resource without a subject is only merged if its type never belongs to a patient, such as Practitioner. */
+    private static boolean canHaveCopies(SourceEntry latest) {
+        return !latest.subjects().isEmpty() || ReferenceRules.isDirectoryData(FhirReference.of(latest.name()));
     }
 
     /**
-     * Returns whether two resources are about the same patients. If neither resource refers to a patient, the result
-     * depends on the resource type. It is true only for types that never belong to a patient, such as Practitioner.
+     * Returns whether a resource's id is unique only within its file or folder. If so, another file can use the same id
+     * for a copy, or for a different resource.
      */
-    private boolean hasSameSubjects(SourceResourceHistory other, SourceResourceHistory item) {
-        Set<Object> people = subjects(item);
-        return people.equals(subjects(other))
-                && (!people.isEmpty()
-                        || ReferenceRules.isDirectoryData(
-                                FhirReference.of(item.latest().name())));
+    private boolean hasFileScopedId(SourceEntry latest, long resource) {
+        String scope = graph.scope(resource);
+        return !scope.isEmpty() && !scope.startsWith("http") && !latest.id().isEmpty();
     }
 
-    private Set<Object> subjects(SourceResourceHistory item) {
-        Set<Object> people = new HashSet<>();
-        item.latest()
-                .subjects()
-                .forEach(text -> people.add(item.targets.containsKey(text) ? latest(item.targets.get(text)) : text));
-        return people;
-    }
-
-    private SourceResourceHistory latest(SourceResourceHistory item) {
-        SourceResourceHistory latest = item;
-        while (successors.containsKey(latest)) {
-            latest = successors.get(latest);
+    /** Appends a resource to the list with the given key. The first earlier copy in that list is merged and removed. */
+    private void add(String key, long resource) {
+        long list = lists.putIfAbsent(key, resource);
+        long previous = 0;
+        boolean merged = false;
+        for (long other = firstElements.get(list); other != 0; other = nextElements.get(other)) {
+            if (!merged && isEarlier(other, resource)) {
+                merged = true;
+                graph.merge(other, resource);
+                setNext(list, previous, nextElements.get(other));
+            } else {
+                previous = other;
+            }
         }
-        return latest;
+        setNext(list, previous, resource);
+    }
+
+    private void setNext(long list, long previous, long next) {
+        if (previous == 0) {
+            firstElements.set(list, next);
+        } else {
+            nextElements.set(previous, next);
+        }
+    }
+
+    private boolean isEarlier(long other, long resource) {
+        JsonNode before = readLatest(other);
+        JsonNode after = readLatest(resource);
+        return graph.latestHeader(resource).isPatient()
+                ? PatientUpdatePolicy.isSameExportedPatient(before, after)
+                : subjects(other, Long::toString).equals(subjects(resource, Long::toString))
+                        && ResourceIdCollisionDetector.isLikelyMatch(before, after);
+    }
+
+    private JsonNode readLatest(long resource) {
+        return FhirJsonCodec.read(
+                graph.entries().read(graph.latestVersion(resource)).body());
+    }
+
+    /**
+     * Returns a key that is equal for resources with the same subjects. A subject that is not a Patient is represented
+     * by its name, because a later merge can still change its number.
+     */
+    private List<String> subjectsKey(long resource) {
+        return subjects(resource, subject -> {
+                    SourceEntry header = graph.latestHeader(subject);
+                    return header.isPatient() ? Long.toString(subject) : header.name();
+                })
+                .stream()
+                .sorted()
+                .toList();
+    }
+
+    private Set<String> subjects(long resource, LongFunction<String> describe) {
+        Map<String, Long> targets = graph.targets(resource);
+        return graph.latestHeader(resource).subjects().stream()
+                .map(text -> targets.containsKey(text) ? "#" + describe.apply(targets.get(text)) : text)
+                .collect(Collectors.toSet());
     }
 }

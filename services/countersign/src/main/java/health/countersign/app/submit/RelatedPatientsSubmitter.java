@@ -12,6 +12,7 @@ import io.vertx.core.json.JsonArray;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Sends the FHIR resources of one group of related patients as a sequence of Bundles. A resource is sent before the
@@ -26,21 +28,28 @@ import java.util.Set;
  * write access to that section. Use an instance from one event loop only.
  */
 final class RelatedPatientsSubmitter {
-    private final FhirBulkImporter importRun;
-    private final DocumentOriginalSubmitter originals;
+    private final BundleClient client;
+    private final Consumer<SourceEntry> onOutcome;
+    private final IdentityHashMap<SourceEntry, EntryOutcome> outcomes = new IdentityHashMap<>();
+    private final Map<OrganizationId, String> lastChanges = new HashMap<>();
     private final Set<ResourceWithAuthor> waiting = new LinkedHashSet<>();
     private final Map<SourceResourceHistory, StoredLocation> locations = new HashMap<>();
-    private final Map<SourceResourceHistory, EntryResult> failed = new HashMap<>();
+    private final Map<SourceResourceHistory, State> failed = new HashMap<>();
     private final Map<String, OrganizationId> changes = new HashMap<>();
     private final Set<String> awaited = new HashSet<>();
     private final boolean hasPatientData;
     private int maxEntries = Integer.MAX_VALUE;
     private boolean medicationsPostponed;
+    private boolean serviceFailed;
 
-    RelatedPatientsSubmitter(
-            FhirBulkImporter importRun, List<SourceResourceHistory> items, DocumentOriginalSubmitter originals) {
-        this.importRun = importRun;
-        this.originals = originals;
+    /**
+     * Creates a submitter.
+     *
+     * @param onOutcome receives each entry as soon as its outcome is known
+     */
+    RelatedPatientsSubmitter(BundleClient client, List<SourceResourceHistory> items, Consumer<SourceEntry> onOutcome) {
+        this.client = client;
+        this.onOutcome = onOutcome;
         this.hasPatientData = items.stream().anyMatch(item -> item.personal);
         Map<SourceResourceHistory, Iterator<SourceEntry>> versions = new LinkedHashMap<>();
         items.forEach(item -> versions.put(item, item.versionsToSend().iterator()));
@@ -53,18 +62,18 @@ final class RelatedPatientsSubmitter {
     private void add(SourceResourceHistory item, SourceEntry entry) {
         ResourceSectionTable sections = ResourceSectionTable.r4();
         if (sections.supports(entry.type())) {
-            waiting.add(new ResourceWithAuthor(item, entry, importRun.author(sections.sectionOf(entry.type()))));
+            waiting.add(new ResourceWithAuthor(item, entry, client.author(sections.sectionOf(entry.type()))));
         } else {
-            importRun.recordResult(
-                    new EntryResult(entry, State.LEFT_OUT, "", "unsupported resource type: " + entry.type()));
+            outcomes.put(entry, EntryOutcome.notStored(State.LEFT_OUT, "unsupported resource type: " + entry.type()));
+            onOutcome.accept(entry);
         }
     }
 
     /** Sends all entries. The future completes when the result of every entry is known. */
-    Future<Void> run() {
+    Future<PartOutcome> run() {
         dropEntriesWithoutPatient();
         if (waiting.isEmpty()) {
-            return Future.succeededFuture();
+            return Future.succeededFuture(new PartOutcome(outcomes, lastChanges, serviceFailed));
         }
         BatchBundle bundle = nextBundle();
         return (wouldPublishMedication(bundle) ? sendToPatientsCard(bundle) : send(bundle, Optional.empty()))
@@ -74,9 +83,11 @@ final class RelatedPatientsSubmitter {
     private Future<Void> send(BatchBundle bundle, Optional<CardId> card) {
         OrganizationId author = bundle.entries().get(0).author();
         return awaitOthersChanges(author)
-                .compose(v -> importRun.send(author, bundle.json(locations), card))
+                .compose(v -> client.send(author, bundle.json(locations), card))
                 .compose(response -> handleResponse(bundle, response), unreachable -> {
-                    bundle.entries().forEach(each -> recordResult(each, State.UNDECIDED, "", unreachable.getMessage()));
+                    bundle.entries()
+                            .forEach(each ->
+                                    recordResult(each, State.UNDECIDED, String.valueOf(unreachable.getMessage())));
                     return Future.succeededFuture();
                 });
     }
@@ -87,7 +98,7 @@ final class RelatedPatientsSubmitter {
      */
     private boolean wouldPublishMedication(BatchBundle bundle) {
         return hasPatientData
-                && !importRun.namesCard()
+                && !client.namesCard()
                 && bundle.entries().stream().anyMatch(RelatedPatientsSubmitter::isMedication)
                 && bundle.entries().stream()
                         .map(each -> each.entry().type())
@@ -121,10 +132,7 @@ final class RelatedPatientsSubmitter {
             return send(bundle, Optional.of(cards.get(0)));
         }
         medications.forEach(each -> recordResult(
-                each,
-                State.LEFT_OUT,
-                "",
-                "the card of its patient is unknown; import this patient's files with --card"));
+                each, State.LEFT_OUT, "the card of its patient is unknown; import this patient's files with --card"));
         queueFirst(bundle.entries().stream().filter(each -> !isMedication(each)).toList());
         return Future.succeededFuture();
     }
@@ -153,8 +161,7 @@ final class RelatedPatientsSubmitter {
                         waiting.remove(each);
                         recordResult(
                                 each,
-                                failed.get(patient).state(),
-                                "",
+                                failed.get(patient),
                                 "this entry was not stored, because its Patient could not be stored");
                     });
         }
@@ -197,7 +204,7 @@ final class RelatedPatientsSubmitter {
     private Future<Void> awaitOthersChanges(OrganizationId author) {
         List<Future<String>> lookups = changes.entrySet().stream()
                 .filter(change -> !change.getValue().equals(author) && awaited.add(author + " " + change.getKey()))
-                .map(change -> importRun.awaitCard(author, change.getKey()))
+                .map(change -> client.awaitCard(author, change.getKey()))
                 .toList();
         return Future.join(lookups).mapEmpty();
     }
@@ -213,7 +220,8 @@ final class RelatedPatientsSubmitter {
             } else {
                 State state = response.pause().isPresent() ? State.UNDECIDED : State.REFUSED;
                 entries.forEach(
-                        each -> recordResult(each, state, "", response.problem().toString()));
+                        each -> recordResult(each, state, response.problem().toString()));
+                serviceFailed |= BundleClient.isServiceFailure(response);
                 maxEntries = Integer.MAX_VALUE;
             }
             return Future.succeededFuture();
@@ -223,14 +231,10 @@ final class RelatedPatientsSubmitter {
         for (int i = 0; i < entries.size(); i++) {
             BundleEntryResponse result = new BundleEntryResponse(responses.getJsonObject(i));
             ResourceWithAuthor each = entries.get(i);
-            recordResult(each, result.state(), result.change(), result.reason());
-            originals.recordResponse(each, result);
-            if (result.isPossibleDuplicate()) {
-                importRun.notePossibleDuplicate(each.entry());
-            }
+            recordResponse(each, result);
             result.name().ifPresent(name -> {
                 changes.put(result.change(), each.author());
-                cards.computeIfAbsent(result.change(), change -> importRun.awaitCard(each.author(), change))
+                cards.computeIfAbsent(result.change(), change -> client.awaitCard(each.author(), change))
                         .onSuccess(card -> recordLocation(each, card, name));
             });
         }
@@ -248,16 +252,39 @@ final class RelatedPatientsSubmitter {
         SourceEntry entry = each.entry();
         locations.put(each.item(), StoredLocation.of(new CardId(card), entry.type(), name, entry.id()));
         if (entry.isPatient()) {
-            importRun.noteCard(entry, card);
+            outcomes.put(entry, outcomes.get(entry).withCard(card));
         }
     }
 
-    private void recordResult(ResourceWithAuthor each, State state, String change, String detail) {
-        String reason = detail.isEmpty() ? "" : each.entry().type() + ": " + detail;
-        EntryResult result = new EntryResult(each.entry(), state, change, reason);
-        importRun.recordResult(result);
-        if (!result.isOnCard()) {
-            failed.put(each.item(), result);
+    private void recordResponse(ResourceWithAuthor each, BundleEntryResponse response) {
+        recordOutcome(
+                each,
+                new EntryOutcome(
+                        response.state(),
+                        response.change(),
+                        reason(each, response.reason()),
+                        response.name().orElse(""),
+                        "",
+                        response.isPossibleDuplicate()));
+        if (response.state().isOnCard() && response.name().isPresent()) {
+            lastChanges.put(each.author(), response.change());
+        }
+    }
+
+    private void recordResult(ResourceWithAuthor each, State state, String detail) {
+        recordOutcome(each, EntryOutcome.notStored(state, reason(each, detail)));
+    }
+
+    private static String reason(ResourceWithAuthor each, String detail) {
+        return detail.isEmpty() ? "" : each.entry().type() + ": " + detail;
+    }
+
+    private void recordOutcome(ResourceWithAuthor each, EntryOutcome outcome) {
+        outcomes.put(each.entry(), outcome);
+        onOutcome.accept(each.entry());
+        serviceFailed |= outcome.state() == State.UNDECIDED;
+        if (!outcome.state().isOnCard()) {
+            failed.put(each.item(), outcome.state());
         }
     }
 }

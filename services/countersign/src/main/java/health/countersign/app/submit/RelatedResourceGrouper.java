@@ -1,41 +1,77 @@
 package health.countersign.app.submit;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
+import health.countersign.app.records.SourceEntry;
+import health.countersign.app.spill.MappedHashTable;
+import health.countersign.app.spill.MappedListTable;
+import health.countersign.app.spill.MappedLongArray;
+import health.countersign.app.spill.ScratchSpace;
+import health.countersign.rules.resource.ResourceSectionTable;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * Groups the FHIR resources that must be sent together. Each group contains a set of patients who are related or who
- * may be the same person. The group also contains all resources about those patients, and everything that those
- * resources reference. Grouping does not assign resources to cards; the server does that.
+ * may be the same person, and all resources about those patients. A shared resource, such as a Practitioner, is not a
+ * member of a group: it is sent with every member that references it. Grouping does not assign resources to cards; the
+ * server does that. Groups are numbered from 1.
  */
 final class RelatedResourceGrouper {
-    private final List<SourceResourceHistory> items;
+    private static final long SEVERAL_GROUPS = -1;
+    private static final long PERSONAL_QUEUE = 0;
+    private static final long SHARED_QUEUE = 1;
 
-    private RelatedResourceGrouper(List<SourceResourceHistory> items) {
-        this.items = items;
+    private final ScratchSpace space;
+    private final ResourceGraph graph;
+    private final MappedLongArray personal;
+    private final MappedLongArray shared;
+    private final MappedListTable queues;
+    private final DisjointSets related;
+    private final MappedLongArray groupNumbers;
+    private final MappedHashTable groupsByFile;
+    private final MappedListTable members;
+    private final MappedListTable patients;
+    private long groupCount;
+
+    private RelatedResourceGrouper(ScratchSpace space, ResourceGraph graph) {
+        this.space = space;
+        this.graph = graph;
+        this.personal = space.newArray();
+        this.shared = space.newArray();
+        this.queues = space.newLists();
+        this.related = new DisjointSets(space);
+        this.groupNumbers = space.newArray();
+        this.groupsByFile = space.newTable();
+        this.members = space.newLists();
+        this.patients = space.newLists();
     }
 
-    /**
-     * Splits the resources into groups of related patients. Within a group, a referenced resource comes before the
-     * resources that reference it. A shared resource, such as a Practitioner, appears in every group that references
-     * it.
-     */
-    static Collection<List<SourceResourceHistory>> groups(List<SourceResourceHistory> items) {
-        RelatedResourceGrouper people = new RelatedResourceGrouper(items);
-        people.markPersonal();
-        people.mergeGroups();
-        return people.groups();
+    /** Splits the resources into groups of related patients. */
+    static RelatedResourceGrouper group(ScratchSpace space, ResourceGraph graph) {
+        RelatedResourceGrouper grouper = new RelatedResourceGrouper(space, graph);
+        grouper.markPersonal();
+        grouper.joinRelated();
+        graph.scan("grouping by patient", grouper::addIfPersonal);
+        grouper.addRemaining();
+        return grouper;
+    }
+
+    long groupCount() {
+        return groupCount;
+    }
+
+    /** Returns the members of a group. Resources that belong to a patient come first, in file order. */
+    LongStream members(long group) {
+        return members.stream(group);
+    }
+
+    LongStream patients(long group) {
+        return patients.stream(group);
+    }
+
+    /** Returns whether a resource is a Patient or is about one. */
+    boolean isPersonal(long resource) {
+        return personal.isSet(resource);
     }
 
     /**
@@ -43,108 +79,87 @@ final class RelatedResourceGrouper {
      * repeatedly marks any resource that references a marked resource.
      */
     private void markPersonal() {
-        Map<SourceResourceHistory, List<SourceResourceHistory>> sources = new HashMap<>();
-        Deque<SourceResourceHistory> next = new ArrayDeque<>();
-        for (SourceResourceHistory item : items) {
-            item.targets
-                    .values()
-                    .forEach(target -> sources.computeIfAbsent(target, key -> new ArrayList<>())
-                            .add(item));
-            if (item.latest().isPatient() || !item.latest().subjects().isEmpty()) {
-                item.personal = true;
-                next.add(item);
+        MappedListTable sources = space.newLists();
+        graph.scan("finding patient data", (latest, resource) -> {
+            if (latest.isPatient() || !latest.subjects().isEmpty()) {
+                markAndQueue(personal, PERSONAL_QUEUE, resource);
+            } else {
+                graph.targets(resource).values().forEach(target -> sources.add(target, resource));
             }
-        }
-        while (!next.isEmpty()) {
-            for (SourceResourceHistory source : sources.getOrDefault(next.remove(), List.of())) {
-                if (!source.personal) {
-                    source.personal = true;
-                    next.add(source);
-                }
-            }
+        });
+        queues.stream(PERSONAL_QUEUE)
+                .forEach(target ->
+                        sources.stream(target).forEach(source -> markAndQueue(personal, PERSONAL_QUEUE, source)));
+    }
+
+    private void markAndQueue(MappedLongArray marks, long queue, long resource) {
+        if (marks.mark(resource)) {
+            queues.add(queue, resource);
         }
     }
 
-    private void mergeGroups() {
-        Map<String, SourceResourceHistory> first = new HashMap<>();
-        for (SourceResourceHistory item : items) {
-            item.targets.values().stream()
-                    .filter(target -> target.personal && item.personal)
-                    .forEach(item::join);
-            keys(item).forEach(key -> {
-                SourceResourceHistory other = first.putIfAbsent(key, item);
-                if (other != null) {
-                    item.join(other);
-                }
-            });
-        }
+    private void joinRelated() {
+        MappedHashTable firstWithKey = space.newTable();
+        graph.entries().scan("relating patients", (version, entry) -> {
+            long resource = graph.resourceOf(entry);
+            Map<String, Long> targets = graph.targets(resource);
+            // A resource that is never sent, such as the Group of a bulk export, must not join all of its patients.
+            targets.values().stream()
+                    .filter(target -> isPersonal(target) && isPersonal(resource))
+                    .limit(ResourceSectionTable.r4().supports(version.type()) ? Long.MAX_VALUE : 1)
+                    .forEach(target -> related.join(resource, target));
+            keys(version, targets).forEach(key -> related.join(resource, firstWithKey.putIfAbsent(key, resource)));
+        });
     }
 
     /**
      * Returns the keys by which a resource is grouped: resources that share a key are sent together. Each identifier of
      * a Patient is a key. So is each reference to a patient who is not in the input files.
      */
-    private static Set<String> keys(SourceResourceHistory item) {
-        Set<String> keys = new HashSet<>();
-        item.versions.forEach(version -> {
-            if (version.isPatient()) {
-                keys.addAll(version.searches());
-            }
-            version.subjects().stream()
-                    .filter(text -> !item.targets.containsKey(text))
-                    .forEach(keys::add);
-        });
-        return keys;
+    private static Stream<String> keys(SourceEntry version, Map<String, Long> targets) {
+        return Stream.concat(
+                version.isPatient() ? version.searches().stream() : Stream.empty(),
+                version.subjects().stream().filter(text -> !targets.containsKey(text)));
     }
 
-    private Collection<List<SourceResourceHistory>> groups() {
-        Map<SourceResourceHistory, Set<SourceResourceHistory>> groups = new LinkedHashMap<>();
-        Map<String, Set<SourceResourceHistory>> inFile = new HashMap<>();
-        Set<SourceResourceHistory> placed = new HashSet<>();
-        for (SourceResourceHistory item : items) {
-            if (item.personal) {
-                Set<SourceResourceHistory> group = groups.computeIfAbsent(item.group(), key -> new LinkedHashSet<>());
-                collect(item, group);
-                inFile.computeIfAbsent(item.latest().file(), key -> new HashSet<>())
-                        .add(item.group());
-            }
+    private void addIfPersonal(SourceEntry latest, long resource) {
+        if (!isPersonal(resource)) {
+            return;
         }
-        groups.values().forEach(placed::addAll);
-        // Assign the resources that are not in any group yet, file by file. If all patients in an input file belong to
-        // the same group, the file's unassigned resources join that group. Otherwise those resources form a new group.
-        Map<String, Set<SourceResourceHistory>> rest = new LinkedHashMap<>();
-        items.stream().filter(item -> !placed.contains(item)).forEach(item -> {
-            String file = item.latest().file();
-            Set<SourceResourceHistory> people = inFile.getOrDefault(file, Set.of());
-            Set<SourceResourceHistory> group = people.size() == 1
-                    ? groups.get(people.iterator().next())
-                    : rest.computeIfAbsent(file, key -> new LinkedHashSet<>());
-            collect(item, group);
-        });
-        return Stream.concat(groups.values().stream(), rest.values().stream())
-                .<List<SourceResourceHistory>>map(ArrayList::new)
-                .toList();
+        long root = related.find(resource);
+        if (!groupNumbers.isSet(root)) {
+            groupNumbers.set(root, newGroup());
+        }
+        long group = groupNumbers.get(root);
+        members.add(group, resource);
+        if (latest.isPatient()) {
+            patients.add(group, resource);
+        }
+        groupsByFile.update(latest.file(), known -> known == 0 || known == group ? group : SEVERAL_GROUPS);
+        markSharedTargets(resource);
+    }
+
+    private long newGroup() {
+        groupCount++;
+        return groupCount;
+    }
+
+    private void markSharedTargets(long resource) {
+        graph.targets(resource).values().stream()
+                .filter(target -> !isPersonal(target))
+                .forEach(target -> markAndQueue(shared, SHARED_QUEUE, target));
     }
 
     /**
-     * Adds a resource to the group, preceded by all resources that it references. The traversal is iterative, because a
-     * long chain of references could overflow the stack.
+     * Assigns the resources that no group references, file by file. If all patients in an input file belong to the same
+     * group, the file's remaining resources join that group. Otherwise those resources form a new group.
      */
-    private static void collect(SourceResourceHistory from, Set<SourceResourceHistory> group) {
-        Deque<SourceResourceHistory> path = new ArrayDeque<>(List.of(from));
-        Map<SourceResourceHistory, Iterator<SourceResourceHistory>> remaining = new HashMap<>();
-        while (!path.isEmpty()) {
-            SourceResourceHistory item = path.peek();
-            Iterator<SourceResourceHistory> targets =
-                    remaining.computeIfAbsent(item, key -> item.targets.values().iterator());
-            if (group.contains(item) || !targets.hasNext()) {
-                group.add(path.pop());
-            } else {
-                SourceResourceHistory target = targets.next();
-                if (!remaining.containsKey(target) && !group.contains(target)) {
-                    path.push(target);
-                }
+    private void addRemaining() {
+        queues.stream(SHARED_QUEUE).forEach(this::markSharedTargets);
+        graph.scan("grouping the rest", (latest, resource) -> {
+            if (!isPersonal(resource) && !shared.isSet(resource)) {
+                members.add(groupsByFile.update(latest.file(), known -> known > 0 ? known : newGroup()), resource);
             }
-        }
+        });
     }
 }

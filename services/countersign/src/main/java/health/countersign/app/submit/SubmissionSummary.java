@@ -1,68 +1,79 @@
 package health.countersign.app.submit;
 
-import health.countersign.app.records.FhirFileContents;
-import health.countersign.app.records.ReadFailure;
-import health.countersign.app.records.ReasonCounts;
+import health.countersign.app.records.SourceEntry;
+import health.countersign.app.spill.MappedHashTable;
 import health.countersign.app.submit.EntryResult.State;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Summarizes the outcome of all entries in the files for the user who submitted them. */
-public record SubmissionSummary(FhirFileContents records, FhirBulkImporter.Result result) {
+public record SubmissionSummary(ImportInput input, ImportReport report) {
     private static final String POSSIBLE_DUPLICATE =
             "the patient may already have another card; review the possible duplicates on the record page";
 
     /** Returns whether any input will never be stored on a card, because it was unreadable, left out or refused. */
     public boolean hasLosses() {
-        return !records.failures().isEmpty() || count(State.LEFT_OUT) + count(State.REFUSED) > 0;
+        return input.failureCount() + report.count(State.LEFT_OUT) + report.count(State.REFUSED) > 0;
     }
 
     public boolean hasUndecided() {
-        return count(State.UNDECIDED) > 0;
+        return report.count(State.UNDECIDED) > 0;
     }
 
     /**
-     * Returns the lines of the summary, starting with the number of stored entries. Entries that were not stored are
-     * grouped by reason, with a count and one example for each reason.
+     * Prints the card of each patient, and then the number of stored entries. Entries that were not stored are grouped
+     * by reason, with a count and one example for each reason.
      */
-    public List<String> lines() {
-        List<String> lines = new ArrayList<>();
-        lines.add(row("committed", "%,d".formatted(count(State.COMMITTED))));
-        lines.add(row("already there", "%,d".formatted(count(State.EXISTING))));
-        lines.add(row("not decided yet", "%,d".formatted(count(State.UNDECIDED))));
-        if (result.repeated() > 0) {
-            lines.add(row("repeated", "%,d".formatted(result.repeated())));
+    public void print(Consumer<String> lines) {
+        MappedHashTable cards = input.space().newTable();
+        ReasonTable duplicates = new ReasonTable(input.space());
+        Map<State, ReasonTable> reasons = new EnumMap<>(State.class);
+        Stream.of(State.COMMITTED, State.REFUSED, State.LEFT_OUT)
+                .forEach(state -> reasons.put(state, new ReasonTable(input.space())));
+        report.forEach((outcome, entry) -> {
+            if (!outcome.card().isEmpty() && cards.putIfAbsent(outcome.card(), entry) == entry) {
+                lines.accept(cardLine(outcome.card(), input.entries().header(entry)));
+            }
+            if (!outcome.reason().isEmpty() && reasons.containsKey(outcome.state())) {
+                reasons.get(outcome.state()).add(outcome.reason(), example(outcome.state(), entry));
+            }
+            if (outcome.possibleDuplicate()) {
+                duplicates.add(POSSIBLE_DUPLICATE, input.entries().header(entry).location());
+            }
+        });
+        printCounts(lines);
+        reasons.get(State.COMMITTED).print(rows("new id", lines));
+        reasons.get(State.REFUSED).print(rows("refused", lines));
+        reasons.get(State.LEFT_OUT).print(rows("not sent", lines));
+        input.failures().forEach(rows("not read", lines));
+        input.ignored().forEach(rows("not read", lines));
+        input.mistakes().forEach(rows("not FHIR R4", lines));
+        report.documents().forEach(rows("document", lines));
+        duplicates.print(rows("same person?", lines));
+    }
+
+    private void printCounts(Consumer<String> lines) {
+        rows("committed", lines).accept("%,d".formatted(report.count(State.COMMITTED)));
+        rows("already there", lines).accept("%,d".formatted(report.count(State.EXISTING)));
+        rows("not decided yet", lines).accept("%,d".formatted(report.count(State.UNDECIDED)));
+        if (report.repeated() > 0) {
+            rows("repeated", lines).accept("%,d".formatted(report.repeated()));
         }
-        add(lines, State.COMMITTED, "new id");
-        add(lines, State.REFUSED, "refused");
-        add(lines, State.LEFT_OUT, "not sent");
-        records.failures().stream().map(ReadFailure::text).forEach(text -> lines.add(row("not read", text)));
-        records.ignored().forEach(file -> lines.add(row("not read", file)));
-        records.mistakes().forEach(line -> lines.add(row("not FHIR R4", line)));
-        result.documents().forEach(line -> lines.add(row("document", line)));
-        ReasonCounts duplicates = new ReasonCounts();
-        result.possibleDuplicates().forEach(patient -> duplicates.add(POSSIBLE_DUPLICATE, patient.location()));
-        duplicates.lines().forEach(line -> lines.add(row("same person?", line)));
-        return lines;
     }
 
-    private void add(List<String> lines, State state, String title) {
-        ReasonCounts reasons = new ReasonCounts();
-        result.results().stream()
-                .filter(each -> each.state() == state && !each.reason().isEmpty())
-                .forEach(each -> reasons.add(
-                        each.reason(),
-                        state == State.LEFT_OUT
-                                ? each.entry().describePosition()
-                                : each.entry().location()));
-        reasons.lines().forEach(line -> lines.add(row(title, line)));
+    private static String cardLine(String card, SourceEntry patient) {
+        return "card %s  patient %s".formatted(card, patient.id().isEmpty() ? patient.fullUrl() : patient.id());
     }
 
-    private long count(State state) {
-        return result.results().stream().filter(each -> each.state() == state).count();
+    private String example(State state, long entry) {
+        SourceEntry header = input.entries().header(entry);
+        return state == State.LEFT_OUT ? header.describePosition() : header.location();
     }
 
-    private static String row(String name, String value) {
-        return "  %-16s %s".formatted(name, value);
+    /** Returns a consumer that prints each value as a row with the given title. */
+    private static Consumer<String> rows(String title, Consumer<String> lines) {
+        return value -> lines.accept("  %-16s %s".formatted(title, value));
     }
 }

@@ -128,8 +128,7 @@ class RelatedResourceGrouperTest {
         assertThat(groups())
                 .containsExactlyInAnyOrder(
                         "Patient/1 Observation/k Patient/9 Observation/k", "Patient/1 Observation/k");
-        assertThat(CrossFileReferenceResolver.of(TestRecords.read(folder)).stream()
-                        .flatMap(item -> item.versionsToSend().stream()))
+        assertThat(TestRecords.resources(folder).stream().flatMap(item -> item.versionsToSend().stream()))
                 .extracting(SourceEntry::file)
                 .doesNotContain("1-monday.json")
                 .hasSize(6);
@@ -141,7 +140,7 @@ class RelatedResourceGrouperTest {
         write("all.ndjson", version.formatted(1, "active") + "\n" + version.formatted(2, "inactive"));
         write("untold.ndjson", "{'resourceType':'Flag','id':'g','status':'active'}\n{'resourceType':'Flag','id':'g'}");
 
-        assertThat(CrossFileReferenceResolver.of(TestRecords.read(folder)))
+        assertThat(TestRecords.resources(folder))
                 .extracting(item -> item.versionsToSend().size())
                 .containsExactly(2, 1);
     }
@@ -154,7 +153,7 @@ class RelatedResourceGrouperTest {
                 IDA,
                 FLAG.formatted("f", "Patient/1"),
                 FLAG.formatted("g", "Patient/1").replace(",'id'", part));
-        List<SourceResourceHistory> items = CrossFileReferenceResolver.of(TestRecords.read(folder));
+        List<SourceResourceHistory> items = TestRecords.resources(folder);
         CardId card = CardId.random();
         CardId other = CardId.random();
         String ida = "Patient/" + FhirIdAndSearchIndex.globalId(card, "Patient", "1");
@@ -176,8 +175,7 @@ class RelatedResourceGrouperTest {
     void rewritesReferenceThatServiceCouldNotResolve() throws Exception {
         bundle("a.json", IDA, FLAG.formatted("f", "https://x.example/Patient/1/_history/2"));
 
-        assertThat(bundleJson(CrossFileReferenceResolver.of(TestRecords.read(folder)), Map.of()))
-                .contains("{\"reference\":\"Patient/1\"}");
+        assertThat(bundleJson(TestRecords.resources(folder), Map.of())).contains("{\"reference\":\"Patient/1\"}");
     }
 
     @Test
@@ -185,9 +183,7 @@ class RelatedResourceGrouperTest {
         List<SourceEntry> entries = TestRecords.read(SampleDataLocator.folder("synthea"));
 
         assertThat(entries).hasSize(1004);
-        assertThat(RelatedResourceGrouper.groups(CrossFileReferenceResolver.of(entries)).stream()
-                        .flatMap(List::stream))
-                .hasSize(1004);
+        assertThat(TestRecords.parts(entries).stream().flatMap(List::stream)).hasSize(1004);
     }
 
     private static String bundleJson(
@@ -210,7 +206,7 @@ class RelatedResourceGrouperTest {
 
     private List<String> groups() {
         List<String> groups = new ArrayList<>();
-        RelatedResourceGrouper.groups(CrossFileReferenceResolver.of(TestRecords.read(folder)))
+        TestRecords.parts(TestRecords.read(folder))
                 .forEach(group -> groups.add(
                         group.stream().map(item -> item.latest().name()).collect(Collectors.joining(" "))));
         return groups;

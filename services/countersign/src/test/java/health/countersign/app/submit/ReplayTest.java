@@ -75,9 +75,12 @@ class ReplayTest {
     }
 
     private void replay(List<SourceEntry> entries) {
-        List<SourceResourceHistory> items = CrossFileReferenceResolver.of(entries);
-        Collection<List<SourceResourceHistory>> groups = RelatedResourceGrouper.groups(items);
-        assertThat(groups.stream().flatMap(List::stream).distinct()).hasSize(entries.size());
+        Collection<List<SourceResourceHistory>> groups = TestRecords.parts(entries);
+        assertThat(groups.stream()
+                        .flatMap(List::stream)
+                        .map(SourceResourceHistory::latest)
+                        .distinct())
+                .hasSize(entries.size());
         groups.forEach(this::replayPerson);
     }
 

@@ -5,13 +5,12 @@ import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.app.records.FhirFileContents;
-import health.countersign.app.records.FhirFileReader;
-import health.countersign.app.records.OtherFormatExplainer;
-import health.countersign.app.records.ReadFailure;
 import health.countersign.app.records.SourceEntry;
-import health.countersign.app.submit.EntryResult;
-import health.countersign.app.submit.FhirBulkImporter;
+import health.countersign.app.spill.ScratchSpace;
+import health.countersign.app.submit.CheckpointLog;
+import health.countersign.app.submit.ImportInput;
+import health.countersign.app.submit.ImportReport;
+import health.countersign.app.submit.StageProgress;
 import health.countersign.client.Change;
 import health.countersign.fhir.JsonEditor;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -29,6 +28,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -45,9 +45,9 @@ import picocli.CommandLine.Parameters;
                     + " none.",
             "Bundles, NDJSON files and folders are imported in full, into the patients' existing cards"
                     + " or into new cards. Each entry is submitted by an organization that can write its section,"
-                    + " or by the organization given with --as. It is safe to rerun the command after an"
-                    + " interruption, or every night. Nothing is submitted twice, and a changed resource becomes a"
-                    + " new version.",
+                    + " or by the organization given with --as. After an interruption, run the same"
+                    + " command again to resume. You can also run it every night. Nothing is stored twice, and a"
+                    + " changed resource becomes a new version.",
             "X12 837 and 270 files are sent to the billing office's gateway, and 835 and 277CA files to the"
                     + " insurer's gateway, unless --as or --url selects another gateway. The"
                     + " output lists the outcome of each claim. Sending the same file again has no further effect.",
@@ -75,6 +75,8 @@ import picocli.CommandLine.Parameters;
                     + " patient or visit has been recorded."
         })
 public final class SubmitCommand extends ServiceCommand {
+    private static final int MAX_LISTED_FAILURES = 100;
+
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
@@ -135,6 +137,9 @@ public final class SubmitCommand extends ServiceCommand {
                     + " Never use this option in a recurring import.")
     private boolean newRegistration;
 
+    @Mixin
+    private ImportOptions importOptions;
+
     @Override
     protected int run(Console console) {
         if (patient != null) {
@@ -161,7 +166,13 @@ public final class SubmitCommand extends ServiceCommand {
         if (answers != null || files.stream().anyMatch(X12ClaimFileSubmitter::isX12)) {
             return sendClaims(console);
         }
-        FhirFileContents records = readRecords();
+        try (StageProgress progress =
+                StageProgress.of((stage, total) -> console.progressWithRate(stage, total, FhirFileSubmitter.UNIT))) {
+            return importOptions.withScratchSpace(space -> sendRecords(console, readRecords(space, progress)));
+        }
+    }
+
+    private int sendRecords(Console console, ImportInput records) {
         if (card != null) {
             caller.card(card);
         }
@@ -210,16 +221,18 @@ public final class SubmitCommand extends ServiceCommand {
      * Reads the FHIR files given as arguments. If a file does not exist, the error message suggests {@code --card},
      * because the user may have meant the argument as a card id.
      */
-    private FhirFileContents readRecords() {
+    private ImportInput readRecords(ScratchSpace space, StageProgress progress) {
         for (Path file : files) {
             if (!file.toString().equals("-") && !Files.isReadable(file)) {
                 throw CommandFailure.usage(
                         "cannot read the file " + file + "; check the path, or use --card if this is a card ID");
             }
         }
-        FhirFileContents records = OtherFormatExplainer.explain(FhirFileReader.read(files, System.in), files);
-        if (records.entries().isEmpty()) {
-            String failures = records.failures().stream().map(ReadFailure::text).collect(Collectors.joining("; "));
+        ImportInput records = ImportInput.read(files, System.in, space, progress);
+        if (records.entryCount() == 0) {
+            long unlisted = records.failureCount() - MAX_LISTED_FAILURES;
+            String failures = records.failures().limit(MAX_LISTED_FAILURES).collect(Collectors.joining("; "))
+                    + (unlisted > 0 ? "; and %,d more".formatted(unlisted) : "");
             throw CommandFailure.usage(
                     failures.isEmpty() ? "nothing to submit: the files contain no FHIR resources" : failures);
         }
@@ -230,32 +243,33 @@ public final class SubmitCommand extends ServiceCommand {
      * Returns whether the input files can be submitted as a single change. All resources must belong to one section. At
      * most one resource may be a Patient, because each Patient creates its own card.
      */
-    private boolean isOneChange(FhirFileContents records) {
-        long sections = records.entries().stream()
+    private boolean isOneChange(ImportInput records) {
+        if (records.entryCount() > files.size() || files.stream().anyMatch(Files::isDirectory)) {
+            return false;
+        }
+        long sections = records.readEntries()
                 .map(SourceEntry::type)
                 .map(type -> ResourceSectionTable.r4().supports(type)
                         ? ResourceSectionTable.r4().sectionOf(type)
                         : type)
                 .distinct()
                 .count();
-        long people = records.entries().stream()
+        long people = records.readEntries()
                 .filter(entry -> entry.type().equals("Patient"))
                 .count();
-        long sources =
-                records.entries().stream().map(SourceEntry::file).distinct().count();
-        return records.entries().stream().allMatch(SourceEntry::standalone)
-                && sources == records.entries().size()
+        long sources = records.readEntries().map(SourceEntry::file).distinct().count();
+        return records.readEntries().allMatch(SourceEntry::standalone)
+                && sources == records.entryCount()
                 && people <= 1
-                && records.failures().isEmpty()
-                && sections == 1
-                && files.stream().noneMatch(Files::isDirectory);
+                && records.failureCount() == 0
+                && sections == 1;
     }
 
     /**
      * Submits all entries as a bulk import, and returns the exit code. During the import, the servers look up each
      * patient's existing card.
      */
-    private int sendAll(Console console, FhirFileContents records, boolean singleChange) {
+    private int sendAll(Console console, ImportInput records, boolean singleChange) {
         if (noWait || !bases.isEmpty()) {
             throw CommandFailure.usage(
                     "--no-wait and --base can only be used if the input fits in a single change: one resource,"
@@ -263,11 +277,13 @@ public final class SubmitCommand extends ServiceCommand {
         }
         boolean onlyCaller = spec.commandLine().getParseResult().hasMatchedOption("--as");
         FhirFileSubmitter submission = new FhirFileSubmitter(console, caller, onlyCaller, Duration.ofSeconds(seconds));
-        FhirBulkImporter.Result result = submission.send(records, Optional.ofNullable(card), reason, newRegistration);
-        List<String> changes =
-                result.results().stream().map(EntryResult::change).distinct().toList();
-        if (!singleChange || changes.size() != 1 || changes.get(0).isEmpty()) {
-            return submission.printSummary(records, result);
+        ImportReport report = submission.send(
+                records,
+                FhirFileSubmitter.query(Optional.ofNullable(card), reason, newRegistration),
+                target -> singleChange ? Optional.empty() : openCheckpoints(console, records, target));
+        List<String> changes = singleChange ? report.changes().distinct().toList() : List.of();
+        if (changes.size() != 1 || changes.get(0).isEmpty()) {
+            return submission.printSummary(records, report);
         }
         records.mistakes().forEach(line -> console.line("not FHIR R4: " + line));
         JsonObject proposal =
@@ -277,9 +293,15 @@ public final class SubmitCommand extends ServiceCommand {
         return printOutcome(console, proposal);
     }
 
-    private Change buildChange(FhirFileContents records) {
+    private Optional<CheckpointLog> openCheckpoints(Console console, ImportInput records, String target) {
+        List<Path> inputs =
+                files.stream().map(file -> file.toAbsolutePath().normalize()).toList();
+        return importOptions.openCheckpoints(target + inputs, records.space(), console);
+    }
+
+    private Change buildChange(ImportInput records) {
         Change change = Change.of(reason);
-        records.entries().forEach(entry -> change.entry(Buffer.buffer(withId(entry))));
+        records.readEntries().forEach(entry -> change.entry(Buffer.buffer(withId(entry))));
         if (!bases.isEmpty()) {
             change.with("bases", JsonObject.mapFrom(bases));
         }

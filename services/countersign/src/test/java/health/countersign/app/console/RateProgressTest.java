@@ -1,0 +1,32 @@
+package health.countersign.app.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class RateProgressTest {
+    private final List<String> lines = new ArrayList<>();
+    private long now;
+
+    @Test
+    void estimatesRemainingTimeFromRecentRate() {
+        ProgressReporter progress = new RateProgress(
+                new LineProgress("entries", 1_000_000, lines::add, () -> now), "resources", 1_000_000, () -> now);
+
+        now = TimeUnit.SECONDS.toNanos(100);
+        progress.stepTo(10_000);
+        now = TimeUnit.SECONDS.toNanos(400);
+        progress.stepTo(610_000);
+        now = TimeUnit.SECONDS.toNanos(700);
+        progress.stepTo(1_000_000);
+
+        assertThat(lines)
+                .containsExactly(
+                        "entries: 10,000 of 1,000,000 after 100.0 s, 100 resources/s, about 2 h 45 min left",
+                        "entries: 610,000 of 1,000,000 after 400.0 s, 2,000 resources/s, about 3 min 15 s left",
+                        "entries: 1,000,000 of 1,000,000 after 700.0 s, 1,300 resources/s");
+    }
+}
