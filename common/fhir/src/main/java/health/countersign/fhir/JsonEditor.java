@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Edits individual values of a JSON document. All other bytes stay unchanged, so numbers keep their digits. */
 public final class JsonEditor {
@@ -56,9 +57,12 @@ public final class JsonEditor {
             return document;
         }
         OutputDocument output = new OutputDocument(document);
+        Set<String> lastSteps = new HashSet<>();
+        Stream.of(values.keySet(), fields.keySet(), removed)
+                .forEach(pointers -> pointers.forEach(pointer -> lastSteps.add(lastStep(pointer))));
         try (JsonParser parser = JSON.createParser(document)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.FIELD_NAME || token.isStructStart() || token.isScalarValue()) {
+                if (!token.isStructEnd() && mayBeEdited(parser, lastSteps)) {
                     edit(parser, output);
                 }
             }
@@ -66,6 +70,18 @@ public final class JsonEditor {
             throw new UncheckedIOException("cannot edit the document because it is not valid JSON", invalid);
         }
         return output.finish();
+    }
+
+    private static String lastStep(String pointer) {
+        return pointer.substring(pointer.lastIndexOf('/') + 1)
+                .replace("~1", "/")
+                .replace("~0", "~");
+    }
+
+    /** Rules out most tokens by their field name, because building the pointer of every token is slow. */
+    private static boolean mayBeEdited(JsonParser parser, Set<String> lastSteps) throws IOException {
+        String field = parser.currentName();
+        return field == null || lastSteps.contains(field);
     }
 
     private void edit(JsonParser parser, OutputDocument output) throws IOException {

@@ -23,15 +23,16 @@ public final class CardIndexKeyBuilder {
      */
     public static Stream<String> of(String card, String type, IndexedSearchValues values) {
         return SearchParameterRegistry.r4().of(type).values().stream()
+                .filter(parameter -> (parameter.kind() == SearchParamType.DATE || isClassifier(parameter))
+                        && values.has(parameter.name()))
                 .flatMap(parameter -> keys(parameter, values).map(key -> keyPrefix(card, type, parameter) + key))
                 .distinct();
     }
 
     private static Stream<String> keys(SearchParameter parameter, IndexedSearchValues values) {
-        if (parameter.kind() == SearchParamType.DATE) {
-            return Stream.of(values.minSortKey(parameter)).filter(date -> !date.isEmpty());
-        }
-        return isClassifier(parameter) ? values.of(parameter.name()).stream() : Stream.empty();
+        return parameter.kind() == SearchParamType.DATE
+                ? Stream.of(values.minSortKey(parameter))
+                : values.of(parameter.name()).stream();
     }
 
     private static boolean isClassifier(SearchParameter parameter) {

@@ -1,10 +1,11 @@
 package health.countersign.fhir.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.TimestampParser;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -64,11 +65,11 @@ public record DateInterval(long low, long high) {
     private static DateInterval time(LocalDate day, Matcher parts) {
         String second = Optional.ofNullable(parts.group(SECOND)).orElse(":00");
         String zone = Optional.ofNullable(parts.group(ZONE)).orElse("Z");
-        OffsetDateTime begin = OffsetDateTime.parse(day + "T" + parts.group(MINUTE) + second + zone);
+        Instant begin = TimestampParser.parse(day + "T" + parts.group(MINUTE) + second + zone);
         ChronoUnit unit = parts.group(SECOND) == null
                 ? ChronoUnit.MINUTES
                 : second.contains(".") ? ChronoUnit.MILLIS : ChronoUnit.SECONDS;
-        long low = begin.toInstant().toEpochMilli();
+        long low = begin.toEpochMilli();
         return new DateInterval(low, low + unit.getDuration().toMillis());
     }
 

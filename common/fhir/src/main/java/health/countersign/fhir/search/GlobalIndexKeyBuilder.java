@@ -1,5 +1,6 @@
 package health.countersign.fhir.search;
 
+import health.countersign.fhir.value.FhirReference;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +33,7 @@ public final class GlobalIndexKeyBuilder {
     private static final Set<String> INDEXED =
             Set.of("identifier", "name", "family", "given", "birthdate", "phone", "email");
     private static final Pattern CROSS_CARD = Pattern.compile("=([A-Z][A-Za-z]+/[0-9a-f]{32})(?=\n|$)");
+    private static final int GLOBAL_ID_LENGTH = 32;
     private static final String CROSS_CARD_PREFIX = "-> ";
     private static final long DAY_OFFSET = 10_000_000;
 
@@ -80,11 +82,24 @@ public final class GlobalIndexKeyBuilder {
      * hex digits, so every reference with such an id gets a key.
      */
     public static Stream<String> crossCard(IndexedSearchValues values) {
-        return CROSS_CARD
-                .matcher(values.text())
-                .results()
-                .map(found -> CROSS_CARD_PREFIX + found.group(1))
-                .distinct();
+        return mayHaveGlobalId(values.text())
+                ? CROSS_CARD
+                        .matcher(values.text())
+                        .results()
+                        .map(found -> CROSS_CARD_PREFIX + found.group(1))
+                        .distinct()
+                : Stream.empty();
+    }
+
+    /** Rules out most resources cheaply, by looking for a slash that a global id follows. */
+    private static boolean mayHaveGlobalId(String text) {
+        int last = text.length() - 1 - GLOBAL_ID_LENGTH;
+        for (int slash = text.indexOf('/'); slash >= 0 && slash <= last; slash = text.indexOf('/', slash + 1)) {
+            if (FhirReference.isGlobalId(text.substring(slash + 1, slash + 1 + GLOBAL_ID_LENGTH))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

@@ -2,6 +2,7 @@ package health.countersign.fhir.value;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,16 +28,16 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
     }
 
     private static final String UUID_PREFIX = "urn:uuid:";
-    private static final Pattern RELATIVE =
-            Pattern.compile("([A-Z][A-Za-z]{1,63})/([A-Za-z0-9.-]{1,64})(/_history/[A-Za-z0-9.-]{1,64})?");
+    private static final String HISTORY = "/_history/";
+    private static final int MAX_NAME_LENGTH = 64;
+    private static final int UUID_LENGTH = 36;
+    private static final int GLOBAL_ID_LENGTH = 32;
     private static final Pattern SEARCH = Pattern.compile("([A-Z][A-Za-z]{1,63})\\?.*", Pattern.DOTALL);
     private static final Pattern ABSOLUTE =
             Pattern.compile("https?://.*?([A-Z][A-Za-z]{1,63})/[A-Za-z0-9.-]{1,64}(/_history/[A-Za-z0-9.-]{1,64})?");
 
     private static final Pattern PATIENT_AT_SERVER =
             Pattern.compile("https?://.*/Patient/([A-Za-z0-9.-]{1,64})(/_history/.*)?");
-    private static final Pattern UUID_PATTERN = Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
-    private static final Pattern GLOBAL_ID = Pattern.compile("[0-9a-f]{32}");
 
     /** Parses and classifies a reference. A string in an unknown format is classified as EXTERNAL without a type. */
     public static FhirReference of(String text) {
@@ -46,10 +47,55 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
         if (text.startsWith("#")) {
             return new FhirReference(Kind.FRAGMENT, Optional.empty(), text.substring(1));
         }
-        Matcher relative = RELATIVE.matcher(text);
-        if (relative.matches()) {
-            return new FhirReference(Kind.LOCAL, Optional.of(relative.group(1)), relative.group(2));
+        return parseRelative(text).orElseGet(() -> parseNonLocal(text));
+    }
+
+    /**
+     * Parses {@code Type/id}, with an optional version. An import parses each reference many times, and a regular
+     * expression would be several times slower.
+     */
+    private static Optional<FhirReference> parseRelative(String text) {
+        int slash = text.indexOf('/');
+        int history = text.indexOf('/', slash + 1);
+        int end = history < 0 ? text.length() : history;
+        boolean valid = isTypeName(text, slash)
+                && isId(text, slash + 1, end)
+                && (history < 0
+                        || (text.startsWith(HISTORY, history)
+                                && isId(text, history + HISTORY.length(), text.length())));
+        return valid
+                ? Optional.of(new FhirReference(
+                        Kind.LOCAL, Optional.of(text.substring(0, slash)), text.substring(slash + 1, end)))
+                : Optional.empty();
+    }
+
+    private static boolean isTypeName(String text, int end) {
+        boolean valid = end >= 2 && end <= MAX_NAME_LENGTH && text.charAt(0) <= 'Z';
+        for (int i = 0; valid && i < end; i++) {
+            valid = isLetter(text.charAt(i));
         }
+        return valid;
+    }
+
+    /** Returns whether a string is a valid FHIR id: 1 to 64 letters, digits, hyphens and periods. */
+    public static boolean isId(String text) {
+        return isId(text, 0, text.length());
+    }
+
+    private static boolean isId(String text, int start, int end) {
+        boolean valid = end > start && end - start <= MAX_NAME_LENGTH;
+        for (int i = start; valid && i < end; i++) {
+            char c = text.charAt(i);
+            valid = isLetter(c) || (c >= '0' && c <= '9') || c == '-' || c == '.';
+        }
+        return valid;
+    }
+
+    private static boolean isLetter(char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+    }
+
+    private static FhirReference parseNonLocal(String text) {
         Matcher search = SEARCH.matcher(text);
         if (search.matches()) {
             return new FhirReference(Kind.CONDITIONAL, Optional.of(search.group(1)), "");
@@ -82,7 +128,11 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
      * resolves such an id to the same resource.
      */
     public static boolean isGlobalId(String id) {
-        return GLOBAL_ID.matcher(id).matches();
+        boolean valid = id.length() == GLOBAL_ID_LENGTH;
+        for (int i = 0; valid && i < id.length(); i++) {
+            valid = HexFormat.isHexDigit(id.charAt(i)) && !Character.isUpperCase(id.charAt(i));
+        }
+        return valid;
     }
 
     /**
@@ -95,7 +145,12 @@ public record FhirReference(Kind kind, Optional<String> type, String id) {
 
     /** Returns whether an id is a UUID. */
     public static boolean isUuid(String id) {
-        return UUID_PATTERN.matcher(id).matches();
+        boolean valid = id.length() == UUID_LENGTH;
+        for (int i = 0; valid && i < id.length(); i++) {
+            boolean separator = i == 8 || i == 13 || i == 18 || i == 23;
+            valid = separator ? id.charAt(i) == '-' : HexFormat.isHexDigit(id.charAt(i));
+        }
+        return valid;
     }
 
     /** Returns whether this reference points to the entry with the given type and id on the same card. */

@@ -1,11 +1,11 @@
 package health.countersign.fhir.value;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -36,13 +36,7 @@ public record FieldPath(List<List<String>> alternatives) {
      * alternatives, only the first one that selects anything is used.
      */
     public Stream<LocatedNode> locate(JsonNode resource) {
-        for (List<String> fields : alternatives) {
-            List<LocatedNode> found = descend(new LocatedNode("", resource), fields);
-            if (!found.isEmpty()) {
-                return found.stream();
-            }
-        }
-        return Stream.empty();
+        return select(resource).stream();
     }
 
     public Stream<JsonNode> all(JsonNode resource) {
@@ -50,7 +44,16 @@ public record FieldPath(List<List<String>> alternatives) {
     }
 
     public Optional<JsonNode> first(JsonNode resource) {
-        return all(resource).findFirst();
+        List<LocatedNode> found = select(resource);
+        return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0).node());
+    }
+
+    private List<LocatedNode> select(JsonNode resource) {
+        List<LocatedNode> found = new ArrayList<>();
+        for (int i = 0; found.isEmpty() && i < alternatives.size(); i++) {
+            descend(new LocatedNode("", resource), alternatives.get(i), 0, found);
+        }
+        return found;
     }
 
     /** Returns the contained resource with the given id. */
@@ -65,26 +68,25 @@ public record FieldPath(List<List<String>> alternatives) {
         return node.isArray() ? node.valueStream() : Stream.of(node);
     }
 
-    private static List<LocatedNode> descend(LocatedNode from, List<String> fields) {
-        Stream<LocatedNode> nodes = Stream.of(from);
-        for (String field : fields) {
-            nodes = nodes.flatMap(parent -> parent.elements(field));
+    private static void descend(LocatedNode from, List<String> fields, int depth, List<LocatedNode> found) {
+        if (depth == fields.size()) {
+            found.add(from);
+            return;
         }
-        return nodes.toList();
+        JsonNode child = from.node().get(fields.get(depth));
+        if (child == null || child.isNull()) {
+            return;
+        }
+        String at = from.pointer() + "/" + fields.get(depth);
+        if (!child.isArray()) {
+            descend(new LocatedNode(at, child), fields, depth + 1, found);
+            return;
+        }
+        for (int i = 0; i < child.size(); i++) {
+            descend(new LocatedNode(at + "/" + i, child.get(i)), fields, depth + 1, found);
+        }
     }
 
     /** A node and the JSON pointer to it. */
-    public record LocatedNode(String pointer, JsonNode node) {
-        private Stream<LocatedNode> elements(String field) {
-            JsonNode child = node.path(field);
-            String at = pointer + "/" + field;
-            if (child.isMissingNode() || child.isNull()) {
-                return Stream.empty();
-            }
-            if (!child.isArray()) {
-                return Stream.of(new LocatedNode(at, child));
-            }
-            return IntStream.range(0, child.size()).mapToObj(i -> new LocatedNode(at + "/" + i, child.get(i)));
-        }
-    }
+    public record LocatedNode(String pointer, JsonNode node) {}
 }

@@ -5,7 +5,6 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.OffsetDateTime;
 import java.time.Year;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
@@ -89,7 +88,7 @@ public record TimeRange(Instant earliest, Instant latest) {
                     Optional.of(
                             days(LocalDate.parse(text), LocalDate.parse(text).plusDays(1)));
                 default -> {
-                    Instant instant = OffsetDateTime.parse(text).toInstant();
+                    Instant instant = TimestampParser.parse(text);
                     yield Optional.of(new TimeRange(instant, instant));
                 }
             };
