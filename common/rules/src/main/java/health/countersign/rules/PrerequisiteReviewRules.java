@@ -2,9 +2,9 @@ package health.countersign.rules;
 
 import static health.countersign.rules.ReviewRule.perEntry;
 
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.ResourceSectionTable;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -12,7 +12,6 @@ import java.util.stream.Stream;
  * always refused.
  */
 final class PrerequisiteReviewRules {
-    private static final Pattern ID = Pattern.compile("[A-Za-z0-9.-]{1,64}");
     private static final String WHOLE_ENTRY = "";
 
     private PrerequisiteReviewRules() {}
@@ -22,7 +21,7 @@ final class PrerequisiteReviewRules {
                 perEntry(
                         "entry-malformed",
                         "The entry is not a FHIR resource with a type and a valid id.",
-                        (entry, c, s) -> when(!ID.matcher(entry.id()).matches()
+                        (entry, c, s) -> when(!FhirReference.isId(entry.id())
                                 || !entry.resource().isObject())),
                 perEntry(
                         "type-unsupported",
@@ -37,10 +36,15 @@ final class PrerequisiteReviewRules {
                 perEntry(
                         "entry-twice",
                         "The change contains more than one version of the same entry.",
-                        (entry, change, s) -> when(change.entries().stream()
-                                        .filter(other -> other.name().equals(entry.name()))
-                                        .count()
-                                > 1)));
+                        (entry, change, s) -> when(hasTwin(entry, change))));
+    }
+
+    private static boolean hasTwin(CardEntry entry, ProposedChange change) {
+        int versions = 0;
+        for (CardEntry other : change.entries()) {
+            versions += other.name().equals(entry.name()) ? 1 : 0;
+        }
+        return versions > 1;
     }
 
     private static Stream<String> when(boolean wrong) {

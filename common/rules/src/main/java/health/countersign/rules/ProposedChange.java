@@ -6,6 +6,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.DisclosedEntryFields;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,10 +51,27 @@ public record ProposedChange(
 
     /** Finds the entry that a reference points to. Looks in this change first, and then on the card. */
     public Optional<CardEntry> resolve(FhirReference reference, ReviewerCardView card) {
-        return entries.stream()
-                .filter(entry -> reference.refersTo(entry.type(), entry.id()))
-                .findFirst()
-                .or(() -> card.find(reference));
+        return findEntry(reference).or(() -> card.find(reference));
+    }
+
+    private Optional<CardEntry> findEntry(FhirReference reference) {
+        for (CardEntry entry : entries) {
+            if (reference.refersTo(entry.type(), entry.id())) {
+                return Optional.of(entry);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns this change's entries of a type. */
+    public List<CardEntry> entries(String type) {
+        List<CardEntry> found = new ArrayList<>();
+        for (CardEntry entry : entries) {
+            if (entry.type().equals(type)) {
+                found.add(entry);
+            }
+        }
+        return found;
     }
 
     /**
@@ -97,9 +115,6 @@ public record ProposedChange(
         return reference
                 .type()
                 .or(() -> findCitation(reference).map(DisclosedEntryFields::type))
-                .or(() -> entries.stream()
-                        .filter(entry -> reference.refersTo(entry.type(), entry.id()))
-                        .map(CardEntry::type)
-                        .findFirst());
+                .or(() -> findEntry(reference).map(CardEntry::type));
     }
 }

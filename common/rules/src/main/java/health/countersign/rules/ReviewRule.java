@@ -2,7 +2,8 @@ package health.countersign.rules;
 
 import health.countersign.domain.ReviewFinding;
 import health.countersign.fhir.value.JsonPointerSanitizer;
-import java.util.stream.IntStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -28,15 +29,22 @@ public interface ReviewRule {
      */
     Stream<ReviewFinding> check(ProposedChange change, ReviewerCardView card);
 
-    /** Creates a rule that checks each entry of the change separately. */
+    /**
+     * Creates a rule that checks each entry of the change separately. The rule skips the remaining entries once it has
+     * found as many defects as a review reports for one rule.
+     */
     static ReviewRule perEntry(String code, String sentence, EntryCheck check) {
-        return new FunctionRule(
-                code,
-                sentence,
-                (change, card) -> IntStream.range(0, change.entries().size())
-                        .boxed()
-                        .flatMap(index -> check.pointers(change.entries().get(index), change, card)
-                                .map(pointer -> finding(code, "/entries/" + index + pointer))));
+        return new FunctionRule(code, sentence, (change, card) -> {
+            // Most rules find nothing in most entries, and a loop passes over those much faster than a stream does.
+            List<ReviewFinding> findings = new ArrayList<>();
+            List<CardEntry> entries = change.entries();
+            for (int index = 0; index < entries.size() && findings.size() < ReviewVerdict.MAX_PER_RULE; index++) {
+                int position = index;
+                check.pointers(entries.get(index), change, card)
+                        .forEach(pointer -> findings.add(finding(code, "/entries/" + position + pointer)));
+            }
+            return findings.stream();
+        });
     }
 
     /**

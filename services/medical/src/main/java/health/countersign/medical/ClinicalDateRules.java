@@ -53,7 +53,7 @@ final class ClinicalDateRules {
     static ReviewRule unreadableDate() {
         return ReviewRule.perEntry(
                 "date-unreadable", "The entry's date is not in a valid format.", (entry, change, card) -> {
-                    String period = CitableEntryFields.of(entry.resource()).period();
+                    String period = entry.fields().period();
                     return findingIf(!period.isEmpty()
                             && !period.startsWith("/")
                             && TimeRange.startOfSummary(period).isEmpty());
@@ -65,10 +65,10 @@ final class ClinicalDateRules {
         return ReviewRule.perEntry(
                 "ends-before-it-begins",
                 "The entry's period ends before it begins.",
-                (entry, change, card) -> findingIf(TimeRange.ofSummary(
-                                CitableEntryFields.of(entry.resource()).period())
-                        .filter(span -> span.latest().isBefore(span.earliest()))
-                        .isPresent()));
+                (entry, change, card) ->
+                        findingIf(TimeRange.ofSummary(entry.fields().period())
+                                .filter(span -> span.latest().isBefore(span.earliest()))
+                                .isPresent()));
     }
 
     private static boolean tooFar(CardEntry entry, Duration gap, RuleSettings settings) {
@@ -78,13 +78,12 @@ final class ClinicalDateRules {
     }
 
     private static Optional<Duration> distance(CardEntry entry, ProposedChange change, ReviewerCardView card) {
-        CitableEntryFields index = CitableEntryFields.of(entry.resource());
+        CitableEntryFields index = entry.fields();
         Optional<TimeRange> began = TimeRange.startOfSummary(index.period());
         Optional<TimeRange> visit = Optional.of(index.encounter())
                 .filter(name -> !name.isEmpty())
                 .flatMap(name -> change.resolve(FhirReference.of(name), card))
-                .flatMap(encounter ->
-                        visitRange(CitableEntryFields.of(encounter.resource()).period()));
+                .flatMap(encounter -> visitRange(encounter.fields().period()));
         return began.flatMap(begin -> visit.map(begin::distance));
     }
 

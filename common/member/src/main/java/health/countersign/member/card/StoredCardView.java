@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +34,10 @@ public final class StoredCardView implements ReviewerCardView {
     /** Caches the entry that each reference resolves to, because several review rules look up the same references. */
     private final Map<FhirReference, Optional<EntryVersion>> resolved = new HashMap<>();
 
+    private final Map<FhirReference, Optional<EntryVersion>> committed = new HashMap<>();
     private final Map<String, List<CardEntry>> entriesByType = new HashMap<>();
     private List<EntryVersion> proposed;
+    private Map<String, List<EntryVersion>> proposedById;
 
     private StoredCardView(
             LocalMember self,
@@ -116,7 +119,10 @@ public final class StoredCardView implements ReviewerCardView {
     }
 
     private List<EntryVersion> proposed(FhirReference reference) {
-        return proposed().stream()
+        if (proposedById == null) {
+            proposedById = proposed().stream().collect(Collectors.groupingBy(EntryVersion::id));
+        }
+        return proposedById.getOrDefault(reference.id(), List.of()).stream()
                 .filter(entry -> reference.refersTo(entry.type(), entry.id()))
                 .toList();
     }
@@ -129,7 +135,7 @@ public final class StoredCardView implements ReviewerCardView {
     }
 
     private Optional<EntryVersion> current(FhirReference reference) {
-        return entries.current(card, reference.type(), reference.id());
+        return committed.computeIfAbsent(reference, key -> entries.current(card, key.type(), key.id()));
     }
 
     private boolean isDependency(EntryVersion entry) {

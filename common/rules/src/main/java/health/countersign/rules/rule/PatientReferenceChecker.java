@@ -46,8 +46,7 @@ record PatientReferenceChecker(List<JsonNode> patients) {
      * yet, only the change's Patients are used. Returns empty if there is no Patient in either place.
      */
     static Optional<PatientReferenceChecker> of(ProposedChange change, ReviewerCardView card) {
-        List<JsonNode> patients = Stream.concat(card.entries(PATIENT), change.entries().stream())
-                .filter(entry -> entry.type().equals(PATIENT))
+        List<JsonNode> patients = Stream.concat(card.entries(PATIENT), change.entries(PATIENT).stream())
                 .map(CardEntry::resource)
                 .toList();
         return patients.isEmpty() ? Optional.empty() : Optional.of(new PatientReferenceChecker(patients));
@@ -64,15 +63,9 @@ record PatientReferenceChecker(List<JsonNode> patients) {
      */
     Referent classify(JsonNode reference) {
         String text = reference.path("reference").asText("");
-        List<Identifier> identifiers = Identifier.at(reference, "identifier").stream()
-                .filter(identifier ->
-                        !PlaceholderDetector.isPlaceholderIdentifier(identifier.system(), identifier.value()))
-                .toList();
-        if (identifiers.stream().anyMatch(this::has)) {
-            return Referent.THIS_PERSON;
-        }
-        if (identifiers.stream().anyMatch(this::contradicts)) {
-            return Referent.ANOTHER;
+        Referent identified = reference.has("identifier") ? classifyIdentifier(reference) : Referent.UNKNOWN;
+        if (identified != Referent.UNKNOWN) {
+            return identified;
         }
         if (text.isEmpty()) {
             return Referent.UNKNOWN;
@@ -82,6 +75,17 @@ record PatientReferenceChecker(List<JsonNode> patients) {
             return classifyUrl(text);
         }
         return matches(text, target) ? Referent.THIS_PERSON : Referent.ANOTHER;
+    }
+
+    private Referent classifyIdentifier(JsonNode reference) {
+        List<Identifier> identifiers = Identifier.at(reference, "identifier").stream()
+                .filter(identifier ->
+                        !PlaceholderDetector.isPlaceholderIdentifier(identifier.system(), identifier.value()))
+                .toList();
+        if (identifiers.stream().anyMatch(this::has)) {
+            return Referent.THIS_PERSON;
+        }
+        return identifiers.stream().anyMatch(this::contradicts) ? Referent.ANOTHER : Referent.UNKNOWN;
     }
 
     /** Determines whether a Patient contained in an entry is the card's patient. */
@@ -108,7 +112,9 @@ record PatientReferenceChecker(List<JsonNode> patients) {
 
     private boolean matches(String text, FhirReference reference) {
         return switch (reference.kind()) {
-            case LOCAL -> names().contains(reference.type().orElse(PATIENT) + "/" + reference.id());
+            case LOCAL ->
+                reference.refersTo(PATIENT, id(patients.get(0)))
+                        || names().contains(reference.type().orElse(PATIENT) + "/" + reference.id());
             case CONDITIONAL -> reference.type().equals(Optional.of(PATIENT)) && isFoundBy(text);
             default -> false;
         };

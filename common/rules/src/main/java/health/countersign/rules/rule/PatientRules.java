@@ -164,7 +164,7 @@ final class PatientRules {
             return Stream.empty();
         }
         Set<String> names = person.names();
-        return FoundReference.in(entry.resource())
+        return entry.references()
                 .filter(found -> found.reference().isLocal())
                 .filter(found -> change.findCitation(found.reference())
                         .flatMap(DisclosedEntryFields::patient)

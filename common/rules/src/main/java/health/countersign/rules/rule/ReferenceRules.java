@@ -33,7 +33,7 @@ public final class ReferenceRules {
                 "A reference points to an entry that is not on the card.",
                 (entry, change, card) -> {
                     Map<FhirReference, Boolean> cache = new HashMap<>();
-                    return FoundReference.in(entry.resource())
+                    return entry.references()
                             .filter(found -> cache.computeIfAbsent(
                                     found.reference(), reference -> isDangling(reference, entry, change, card)))
                             .map(FoundReference::pointer);
@@ -49,7 +49,7 @@ public final class ReferenceRules {
         return perEntry(
                 "reference-outside",
                 "A reference to patient data uses a search or another server instead of an id on the card.",
-                (entry, change, card) -> FoundReference.in(entry.resource())
+                (entry, change, card) -> entry.references()
                         .filter(found -> isExternal(found.reference()) && isPatientSpecific(found.reference()))
                         .filter(found -> !found.reference().type().equals(Optional.of(PATIENT))
                                 || !isPerson(entry.resource().at(found.pointer()), change, card))
@@ -61,7 +61,7 @@ public final class ReferenceRules {
         return perEntry(
                 "reference-form-unknown",
                 "A reference has a format that this organization does not recognize.",
-                (entry, change, card) -> FoundReference.in(entry.resource())
+                (entry, change, card) -> entry.references()
                         .filter(found -> isExternal(found.reference())
                                 && found.reference().type().isEmpty())
                         .map(FoundReference::pointer));
