@@ -267,7 +267,7 @@ record FhirWriteApi(
     }
 
     private ApiResponse buildResponse(RoutingContext context, WriteResult result, List<String> outages) {
-        boolean minimal = FhirCallerAndParameterParser.prefers(context, "return=minimal");
+        boolean minimal = result.bundle().sender().minimal();
         if (result.bundle().kind() == Kind.SINGLE) {
             return single(context, response(result, 0), minimal, outages);
         }

@@ -75,6 +75,7 @@ public final class BundleTestDriver implements AutoCloseable {
                 Optional.empty(),
                 "",
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty());
     }
@@ -91,6 +92,7 @@ public final class BundleTestDriver implements AutoCloseable {
                 Optional.empty(),
                 "",
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty());
     }
@@ -105,6 +107,7 @@ public final class BundleTestDriver implements AutoCloseable {
                 card,
                 "",
                 true,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty());
     }

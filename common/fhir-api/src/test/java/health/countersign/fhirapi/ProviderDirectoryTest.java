@@ -251,6 +251,7 @@ class ProviderDirectoryTest {
                 Optional.empty(),
                 "referral of Ann",
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty());
         ObjectNode batch = JsonNodeFactory.instance

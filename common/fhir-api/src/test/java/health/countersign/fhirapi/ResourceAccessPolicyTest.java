@@ -365,6 +365,7 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                 Optional.empty(),
                 "",
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty());
         BundleRequest request = BundleRequest.single(

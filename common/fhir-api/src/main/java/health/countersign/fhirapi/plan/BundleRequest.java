@@ -52,6 +52,7 @@ public record BundleRequest(
      *     content
      * @param reason the reason to record with every change that the request creates
      * @param lenient whether values that do not conform to FHIR are accepted
+     * @param minimal whether the client asked to omit the written resources from the response
      * @param originalSender the person or system on whose behalf the caller writes, for the audit log
      */
     public record Sender(
@@ -62,6 +63,7 @@ public record BundleRequest(
             Optional<CardId> card,
             String reason,
             boolean lenient,
+            boolean minimal,
             ErasedDataCheckMode registration,
             Optional<String> originalSender) {
         /**
@@ -153,7 +155,11 @@ public record BundleRequest(
 
         /** Returns the resource type in the URL. */
         public String type() {
-            return url.split("[/?]", 2)[0];
+            int end = 0;
+            while (end < url.length() && url.charAt(end) != '/' && url.charAt(end) != '?') {
+                end++;
+            }
+            return url.substring(0, end);
         }
 
         /** Returns the id in the URL of an update. */

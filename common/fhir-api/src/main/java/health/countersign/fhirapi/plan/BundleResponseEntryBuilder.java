@@ -29,7 +29,7 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
     }
 
     public ObjectNode written(WrittenVersion written) {
-        return resource(written.resource(), written.created() ? "201 Created" : "200 OK", true);
+        return resource(written.resource(), written.created() ? "201 Created" : "200 OK", written.hasContent());
     }
 
     /**

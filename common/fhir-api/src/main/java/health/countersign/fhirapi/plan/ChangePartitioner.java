@@ -163,7 +163,7 @@ public final class ChangePartitioner {
 
     private Set<Integer> dependencies(int index) {
         RequestedResourceWrite write = writes.get(index);
-        return FoundReference.in(write.entry().resource())
+        return FoundReference.in(write.resource())
                 .map(FoundReference::reference)
                 .filter(FhirReference::isLocal)
                 .map(reference -> indexes.get(key(write, reference.text())))

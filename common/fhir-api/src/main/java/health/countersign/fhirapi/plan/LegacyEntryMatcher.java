@@ -57,6 +57,9 @@ final class LegacyEntryMatcher {
      * </ul>
      */
     Stream<CurrentResourceVersion> candidates(SourceResourceIdentity source, JsonNode entry) {
+        if (byId.isEmpty()) {
+            return Stream.empty();
+        }
         Stream<CurrentResourceVersion> same =
                 byContent.getOrDefault(ServerAssignedFieldRemover.withoutReferences(entry), List.of()).stream();
         Stream<CurrentResourceVersion> numbered = identifiers(entry)

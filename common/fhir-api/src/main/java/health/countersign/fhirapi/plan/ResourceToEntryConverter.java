@@ -128,8 +128,9 @@ final class ResourceToEntryConverter {
                 receivedResource.type(),
                 id,
                 Bytes.of(edits.apply(receivedResource.body().array())));
+        JsonNode tree = edits.isEmpty() ? receivedResource.tree() : entry.resource();
         return new RequestedResourceWrite(
-                decision.card().orElseThrow(), decision.opens(), entry, entry.resource(), decision.base());
+                decision.card().orElseThrow(), decision.opens(), entry, tree, decision.base());
     }
 
     /**

@@ -1,6 +1,7 @@
 package health.countersign.fhirapi.plan;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -17,20 +18,18 @@ import java.util.regex.Pattern;
  * @param isGlobal whether the address is globally unique
  */
 record SourceResourceIdentity(String id, String address, String sent, boolean isGlobal) {
-    private static final String UUID_FORM = "[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}";
-    private static final Pattern UUID_URN = Pattern.compile("urn:uuid:" + UUID_FORM);
+    private static final String UUID_URN = "urn:uuid:";
     private static final Pattern VERSION = Pattern.compile("/_history/[^/]*$");
     private static final Pattern RANDOM =
             Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}");
-    private static final Pattern FHIR_ID = Pattern.compile("[A-Za-z0-9.-]{1,64}");
 
     static SourceResourceIdentity of(Entry entry) {
         String url = entry.fullUrl();
         String sent = entry.sentId().isEmpty() && url.startsWith("http")
                 ? url.substring(url.lastIndexOf('/') + 1)
                 : entry.sentId();
-        String uuid = UUID_URN.matcher(url).matches() ? url.substring(url.lastIndexOf(':') + 1) : normalize(sent);
-        if (uuid.matches(UUID_FORM)) {
+        String uuid = isUuidUrn(url) ? url.substring(url.lastIndexOf(':') + 1) : normalize(sent);
+        if (FhirReference.isUuid(uuid)) {
             return new SourceResourceIdentity(uuid, uuid, sent, true);
         }
         if (isGlobalUrl(url)) {
@@ -40,22 +39,23 @@ record SourceResourceIdentity(String id, String address, String sent, boolean is
         if (sent.isEmpty()) {
             return new SourceResourceIdentity(UUID.randomUUID().toString(), path, sent, true);
         }
-        return new SourceResourceIdentity(FHIR_ID.matcher(sent).matches() ? sent : uuid(path), path, sent, false);
+        return new SourceResourceIdentity(FhirReference.isId(sent) ? sent : uuid(path), path, sent, false);
     }
 
     /** Returns whether a {@code fullUrl} is globally unique, and not just unique within its Bundle. */
     static boolean isGlobalUrl(String url) {
-        return url.startsWith("http://")
-                || url.startsWith("https://")
-                || url.startsWith("urn:oid:")
-                || UUID_URN.matcher(url).matches();
+        return url.startsWith("http://") || url.startsWith("https://") || url.startsWith("urn:oid:") || isUuidUrn(url);
+    }
+
+    private static boolean isUuidUrn(String url) {
+        return url.startsWith(UUID_URN) && FhirReference.isUuid(url.substring(UUID_URN.length()));
     }
 
     /** Normalizes a URL, reference or id for comparison: removes the version, and converts a UUID to lowercase. */
     static String normalize(String address) {
-        String entry = VERSION.matcher(address).replaceFirst("");
+        String entry = address.contains("/_history/") ? VERSION.matcher(address).replaceFirst("") : address;
         int id = Math.max(entry.lastIndexOf('/'), entry.lastIndexOf(':')) + 1;
-        return entry.substring(id).matches(UUID_FORM)
+        return FhirReference.isUuid(entry.substring(id))
                 ? entry.substring(0, id) + entry.substring(id).toLowerCase(Locale.ROOT)
                 : entry;
     }

@@ -4,7 +4,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.ResourceRepository.Content;
-import java.util.List;
+import health.countersign.store.entry.WrittenEntryFinder.WrittenEntry;
 
 /**
  * A version of a FHIR resource that a change wrote.
@@ -12,13 +12,28 @@ import java.util.List;
  * @param entry the type and id under which the resource is stored on its card, as {@code Type/id}
  */
 public record WrittenVersion(String entry, RenderedResource resource, boolean created) {
-    /** Returns the version of the resource that the given change created. */
-    public static WrittenVersion of(ResourceRepository resources, CurrentResourceVersion resource, ChangeId change) {
-        List<Content> versions = resources.versions(resource);
-        int index = versions.stream().map(Content::change).toList().indexOf(change);
-        return new WrittenVersion(
-                resource.type() + "/" + resource.id(),
-                new FhirResourceRenderer(resources).render(resource, versions.get(index)),
-                index == versions.size() - 1);
+    /** Returns the version of the resource that the given change wrote. */
+    public static WrittenVersion of(ResourceRepository resources, WrittenEntry written, ChangeId change) {
+        Content content = resources.versions(written.resource()).stream()
+                .filter(version -> version.change().equals(change))
+                .findFirst()
+                .orElseThrow();
+        return of(written, new FhirResourceRenderer(resources).render(written.resource(), content));
+    }
+
+    /** Returns a written version whose JSON is empty, for a client that does not want the resource in the response. */
+    public static WrittenVersion withoutContent(WrittenEntry written, ChangeId change) {
+        CurrentResourceVersion resource = written.resource();
+        return of(
+                written,
+                new RenderedResource(resource.type(), resource.name(), resource.card(), change, written.changed(), ""));
+    }
+
+    private static WrittenVersion of(WrittenEntry written, RenderedResource rendered) {
+        return new WrittenVersion(rendered.type() + "/" + written.resource().id(), rendered, written.created());
+    }
+
+    public boolean hasContent() {
+        return !resource.json().isEmpty();
     }
 }

@@ -23,6 +23,7 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.ResourceRepository.Content;
+import health.countersign.store.entry.WrittenEntryFinder;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -133,11 +134,12 @@ public final class FhirReader {
      * read are omitted.
      */
     public List<WrittenVersion> versionsCreatedBy(ChangeId change) {
-        return resources.changedBy(change).stream()
-                .filter(resource -> allowedVersions(resource).stream()
-                        .anyMatch(version -> version.change().equals(change)))
-                .map(resource -> WrittenVersion.of(resources, resource, change))
-                .toList();
+        return new WrittenEntryFinder(resources.session())
+                .of(change).stream()
+                        .filter(written -> allowedVersions(written.resource()).stream()
+                                .anyMatch(version -> version.change().equals(change)))
+                        .map(written -> WrittenVersion.of(resources, written, change))
+                        .toList();
     }
 
     /** Fails with 403 unless the caller may read resources of a type. */

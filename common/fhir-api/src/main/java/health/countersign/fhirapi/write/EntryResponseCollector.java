@@ -11,13 +11,16 @@ import health.countersign.fhirapi.response.WrittenVersion;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.http.Problem;
 import health.countersign.store.ProposalGroupFinder;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.WrittenEntryFinder;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the response for each written or refused entry of a Bundle. Confined to one event loop. */
 final class EntryResponseCollector {
@@ -105,17 +108,22 @@ final class EntryResponseCollector {
      * with other changes, this also builds the responses for their entries.
      */
     Future<Void> recordWritten(List<Integer> indexes, ChangeId change) {
-        return store.read(session -> {
-                    ResourceRepository resources = new ResourceRepository(session);
-                    return new ProposalGroupFinder(session)
-                            .upTo(change).stream()
-                                    .flatMap(part -> resources.changedBy(part).stream()
-                                            .map(resource -> WrittenVersion.of(resources, resource, part)))
-                                    .collect(Collectors.toMap(WrittenVersion::entry, written -> written));
-                })
+        return store.read(session -> new ProposalGroupFinder(session)
+                        .upTo(change).stream()
+                                .flatMap(part -> writtenBy(session, part))
+                                .collect(Collectors.toMap(WrittenVersion::entry, written -> written)))
                 .onSuccess(all -> indexes.forEach(
                         index -> results.put(index, responses.written(version(index, all), bundle.entry(index)))))
                 .mapEmpty();
+    }
+
+    private Stream<WrittenVersion> writtenBy(SqlSession session, ChangeId change) {
+        boolean omitContent = bundle.sender().minimal() && !isSingle();
+        return new WrittenEntryFinder(session)
+                .of(change).stream()
+                        .map(written -> omitContent
+                                ? WrittenVersion.withoutContent(written, change)
+                                : WrittenVersion.of(new ResourceRepository(session), written, change));
     }
 
     /**

@@ -105,6 +105,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 Optional.empty(),
                 "",
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty());
         BundleRequest request = BundleRequest.read(sender, batch(resources));
