@@ -144,6 +144,7 @@
     <uplot.version>1.6.30</uplot.version>
     <vertx.version>5.0.12</vertx.version>
     <vertx-edges.version>5.0.10</vertx-edges.version>
+    <zstd-jni.version>1.5.6-10</zstd-jni.version>
     <vertx-kafka-client.version>5.0.8</vertx-kafka-client.version>
     <zxing.version>3.5.3</zxing.version>
   </properties>
@@ -748,6 +749,11 @@
           </exclusions>
         </dependency>
         <!-- read models -->
+        <dependency>
+          <groupId>com.github.luben</groupId>
+          <artifactId>zstd-jni</artifactId>
+          <version>${zstd-jni.version}</version>
+        </dependency>
         <dependency>
           <groupId>org.xerial</groupId>
           <artifactId>sqlite-jdbc</artifactId>

@@ -1438,6 +1438,7 @@ public final class Verify {
             byte[] signed) {
         static final Set<String> KNOWN_FEATURES = Set.of(
                 "attachments",
+                "compression",
                 "consent",
                 "directory",
                 "erasure",

@@ -12,6 +12,11 @@ public enum ProtocolFeature {
     /** Allows a card's resources to refer to files that are stored outside Kafka. */
     ATTACHMENTS,
     /**
+     * Allows authors to compress a large change before they encrypt it. Members also store the entries of such a change
+     * in a compressed form, which a release without this feature cannot read.
+     */
+    COMPRESSION,
+    /**
      * Allows a change to list additional readers of the card. These organizations are not parties, but have the
      * patient's consent. See {@link HeaderExtensions#readers}.
      */

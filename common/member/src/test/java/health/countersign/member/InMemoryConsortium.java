@@ -74,6 +74,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -414,6 +415,15 @@ public final class InMemoryConsortium implements AutoCloseable {
                 id,
                 "\"status\":\"" + status + "\",\"code\":{\"text\":\"x\"},\"subject\":{\"reference\":\"Patient/p1\"},"
                         + "\"effectiveDateTime\":\"2026-01-02T10:00:00Z\"");
+    }
+
+    /** Returns a change that is large enough to be compressed and to be prepared off the writer thread. */
+    public static Submission largeChange(CardId card, String idPrefix) {
+        return change(
+                card,
+                IntStream.range(0, 100)
+                        .mapToObj(i -> observation(idPrefix + i, "final"))
+                        .toArray(Content.Entry[]::new));
     }
 
     /** Returns a Consent entry with the fixed id {@code c1} that names a member as a reader of the card. */

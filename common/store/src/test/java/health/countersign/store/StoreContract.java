@@ -355,7 +355,9 @@ public abstract class StoreContract extends StoredResourceContract {
         new EntryTable(session)
                 .commit(
                         CARD,
-                        new EntryVersion(change(change), place, Section.MEDICAL, "Device", id, Bytes.of(new byte[1])));
+                        change(change),
+                        List.of(new EntryVersion(
+                                change(change), place, Section.MEDICAL, "Device", id, Bytes.of(new byte[1]))));
         return null;
     }
 

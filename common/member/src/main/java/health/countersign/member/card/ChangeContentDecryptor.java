@@ -6,12 +6,15 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.MalformedException;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.resource.ResourceSectionTable.UnsupportedTypeException;
+import health.countersign.store.content.CompressedContentCodec;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.ContentMerkleTree;
 import health.countersign.store.content.SectionKeyContentCipher;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.StoredBodyCodec;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import java.util.List;
@@ -22,6 +25,15 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
 
     /** Reads the content of a change, if this organization is allowed and able to. */
     public ContentDecryptionResult read(Header header, Optional<Bytes> ciphertext) {
+        return read(header, ciphertext, Optional.empty());
+    }
+
+    /**
+     * Works like {@link #read(Header, Optional)}, but reuses content that was decrypted in advance. That content is
+     * returned only if the store allows the read and has the same keys.
+     */
+    public ContentDecryptionResult read(
+            Header header, Optional<Bytes> ciphertext, Optional<ContentDecryptionResult.Opened> decrypted) {
         if (!self.reads(header.section())
                 || (ciphertext.isEmpty() && !self.reads(header))
                 || self.isErased(session, header)) {
@@ -40,18 +52,34 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
                 || restrictedKey.isPresent() != header.audience().isPresent()) {
             return new ContentDecryptionResult.Waiting();
         }
-        return SectionKeyContentCipher.decrypt(keys.get().contentKey(restrictedKey), header, ciphertext.get())
-                .map(plain -> verifyCommitment(plain, header, keys.get()))
+        return decrypted.isPresent() && decrypted.get().keys().equals(keys.get())
+                ? decrypted.get()
+                : decrypt(self, header, ciphertext.get(), keys.get(), restrictedKey);
+    }
+
+    /** Decrypts and verifies content with the given keys. Does not check whether this organization may read it. */
+    public static ContentDecryptionResult decrypt(
+            LocalMember self, Header header, Bytes ciphertext, SectionKeySet keys, Optional<Bytes> restrictedKey) {
+        return SectionKeyContentCipher.decrypt(keys.contentKey(restrictedKey), header, ciphertext)
+                // A release without the feature cannot parse compressed content, and all readers must agree.
+                .filter(plain -> !CompressedContentCodec.isCompressed(plain)
+                        || self.epoch()
+                                .at(header.consortium())
+                                .orElseGet(self::epoch)
+                                .allows(ProtocolFeature.COMPRESSION))
+                .map(plain -> verifyCommitment(plain, header, keys))
                 .orElseGet(() -> new ContentDecryptionResult.Damaged(MandatoryRefusalReason.CONTENT_UNREADABLE));
     }
 
     private static ContentDecryptionResult verifyCommitment(byte[] plain, Header header, SectionKeySet keys) {
         try {
             Content content = Content.of(plain);
+            boolean compressed = CompressedContentCodec.isCompressed(plain);
             List<JsonNode> resources =
                     content.entries().stream().map(Content.Entry::resource).toList();
             return ContentMerkleTree.of(content, resources).commitment().equals(header.commitment())
-                    ? new ContentDecryptionResult.Opened(content, resources, keys)
+                    ? new ContentDecryptionResult.Opened(
+                            content, resources, keys, () -> StoredBodyCodec.encode(content.entries(), compressed))
                     : new ContentDecryptionResult.Damaged(MandatoryRefusalReason.COMMITMENT_DIFFERS);
         } catch (UnsupportedTypeException e) {
             return new ContentDecryptionResult.Damaged(MandatoryRefusalReason.TYPE_UNSUPPORTED);

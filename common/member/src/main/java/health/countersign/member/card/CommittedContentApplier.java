@@ -2,15 +2,18 @@ package health.countersign.member.card;
 
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
-import health.countersign.domain.ChangeId;
+import health.countersign.domain.CardId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
+import health.countersign.store.entry.SearchIndexEntry;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ContentState;
@@ -19,6 +22,9 @@ import health.countersign.store.proposal.StoredProposal;
 import health.countersign.store.proposal.TouchVersionTable;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Updates a card with the content of each committed change, as soon as that content is available. */
 public record CommittedContentApplier(LocalMember self, SqlSession session) {
@@ -28,12 +34,25 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
      * already replaced it.
      */
     public void materialize(Proposal proposal) {
+        TouchVersionTable versions = new TouchVersionTable(session);
+        materialize(
+                proposal, key -> versions.current(proposal.header().card(), key).equals(Optional.of(proposal.id())));
+    }
+
+    /** Works like {@link #materialize(Proposal)} for the card's latest change, whose entries cannot be replaced yet. */
+    public void materializeLatest(Proposal proposal) {
+        Set<TouchKey> touched =
+                proposal.header().touches().stream().map(Touch::key).collect(Collectors.toSet());
+        materialize(proposal, touched::contains);
+    }
+
+    private void materialize(Proposal proposal, Predicate<TouchKey> isCurrent) {
         Header header = proposal.header();
         if (header.erasure().isPresent() || self.isErased(session, header)) {
             return;
         }
         List<EntryVersion> entries = keys(header)
-                .map(keys -> commit(proposal, loadEntries(proposal), keys))
+                .map(keys -> commit(proposal, loadEntries(proposal), entry -> isCurrent.test(keys.touch(entry.name()))))
                 .orElse(List.of());
         if (entries.isEmpty() && header.audience().isPresent()) {
             new WithheldChangeApplier(self, session).onWithheld(proposal);
@@ -72,7 +91,8 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
         Optional<Bytes> ciphertext = proposals.find(proposal.id()).flatMap(StoredProposal::ciphertext);
         ContentDecryptionResult result = new ChangeContentDecryptor(self, session).read(proposal.header(), ciphertext);
         if (result instanceof ContentDecryptionResult.Opened opened) {
-            new EntryTable(session).add(proposal, opened.content());
+            new EntryTable(session)
+                    .add(proposal, opened.content(), opened.storedBodies().get());
             proposals.setContentState(proposal.id(), ContentState.OPEN);
             new MissingContentTable(session).remove(proposal.id());
         } else if (result instanceof ContentDecryptionResult.Damaged) {
@@ -87,15 +107,20 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
                 .map(SectionKeyTable.SectionKeyRow::keys);
     }
 
-    private List<EntryVersion> commit(Proposal proposal, List<EntryVersion> entries, SectionKeySet keys) {
-        TouchVersionTable versions = new TouchVersionTable(session);
-        for (EntryVersion entry : entries) {
-            Optional<ChangeId> current = versions.current(proposal.header().card(), keys.touch(entry.name()));
-            if (current.equals(Optional.of(proposal.id()))) {
-                new EntryTable(session).commit(proposal.header().card(), entry);
-                new FhirIdAndSearchIndex(session, self.id())
-                        .put(proposal.header().card(), entry);
-            }
+    private List<EntryVersion> commit(
+            Proposal proposal, List<EntryVersion> entries, Predicate<EntryVersion> isCurrent) {
+        CardId card = proposal.header().card();
+        Optional<List<SearchIndexEntry>> prepared = self.searchIndexCache().take(proposal.id());
+        List<EntryVersion> current = entries.stream().filter(isCurrent).toList();
+        if (!current.isEmpty()) {
+            new EntryTable(session).commit(card, proposal.id(), current);
+            new FhirIdAndSearchIndex(session, self.id())
+                    .putAll(
+                            card,
+                            proposal.id(),
+                            current,
+                            entry -> prepared.map(all -> all.get(entry.position()))
+                                    .orElseGet(() -> SearchIndexEntry.of(card, entry)));
         }
         return entries;
     }

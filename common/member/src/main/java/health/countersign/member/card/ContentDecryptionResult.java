@@ -2,9 +2,11 @@ package health.countersign.member.card;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.consortium.keys.SectionKeySet;
+import health.countersign.domain.Bytes;
 import health.countersign.store.content.Content;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The result of reading a change's content. */
 public sealed interface ContentDecryptionResult {
@@ -15,8 +17,17 @@ public sealed interface ContentDecryptionResult {
     /**
      * The content is decrypted, is well-formed and matches the content hash in the change's header. The review rules
      * still have to validate it.
+     *
+     * @param storedBodies encodes the entries' bodies for the database
      */
-    record Opened(Content content, List<JsonNode> resources, SectionKeySet keys) implements ContentDecryptionResult {}
+    record Opened(Content content, List<JsonNode> resources, SectionKeySet keys, Supplier<List<Bytes>> storedBodies)
+            implements ContentDecryptionResult {
+        /** Returns a copy whose bodies are already encoded, so that the thread that stores them need not do so. */
+        public Opened withEncodedBodies() {
+            List<Bytes> bodies = storedBodies.get();
+            return new Opened(content, resources, keys, () -> bodies);
+        }
+    }
 
     /** This organization is not a reader of the section, or is outside a restricted change's audience. */
     record Closed() implements ContentDecryptionResult {}

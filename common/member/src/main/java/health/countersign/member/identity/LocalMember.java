@@ -44,6 +44,7 @@ public final class LocalMember {
     private final Consortium consortium;
     private final CachingSignatureVerifier signatures;
     private final LedgerVerifier verifier;
+    private final SearchIndexCache searchIndexCache = new SearchIndexCache();
 
     /**
      * Creates the identity of a member, or of an organization that is about to join the consortium.
@@ -161,6 +162,10 @@ public final class LocalMember {
     /** Returns a signature verifier that caches its results. */
     public SignatureVerifier signatures() {
         return signatures;
+    }
+
+    public SearchIndexCache searchIndexCache() {
+        return searchIndexCache;
     }
 
     public LedgerVerifier verifier() {

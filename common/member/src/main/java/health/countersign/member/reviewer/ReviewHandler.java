@@ -1,5 +1,6 @@
 package health.countersign.member.reviewer;
 
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Proposal;
@@ -9,9 +10,9 @@ import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.LedgerCatchUpTrigger;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.log.DecodedKafkaRecord;
 import health.countersign.platform.log.EventLog;
-import health.countersign.platform.log.PoisonException;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.operations.WallClock;
@@ -121,16 +122,32 @@ public record ReviewHandler(
         List<DecodedKafkaRecord> records = poll.records().stream()
                 .filter(loggedEvents -> loggedEvents.events().stream().anyMatch(this::isRelevant))
                 .toList();
-        Future<List<ReviewResponse>> responses = Future.succeededFuture(new ArrayList<>());
-        for (int from = 0; from < records.size(); from += CHUNK_SIZE) {
-            List<DecodedKafkaRecord> chunk = records.subList(from, Math.min(from + CHUNK_SIZE, records.size()));
-            responses = responses.compose(earlier -> store.write(session -> reviewChunk(session, poll.lane(), chunk))
-                    .map(more -> {
-                        earlier.addAll(more);
-                        return earlier;
-                    }));
+        ProposalPreparer preparer = new ProposalPreparer(self, store);
+        List<ReviewResponse> responses = new ArrayList<>();
+        return SequentialFutures.each(
+                        chunks(records, preparer),
+                        chunk -> preparer.prepare(poll.lane(), chunk)
+                                .compose(this::review)
+                                .onSuccess(responses::addAll))
+                .map(responses);
+    }
+
+    private static List<List<DecodedKafkaRecord>> chunks(List<DecodedKafkaRecord> records, ProposalPreparer preparer) {
+        List<List<DecodedKafkaRecord>> chunks = new ArrayList<>();
+        int from = 0;
+        long large = 0;
+        for (int end = 1; end <= records.size(); end++) {
+            large += records.get(end - 1).events().stream()
+                    .filter(event -> event instanceof ProposalSubmitted submitted
+                            && preparer.decryptsInAdvance(submitted.proposal().header()))
+                    .count();
+            if (end - from == CHUNK_SIZE || large >= ProposalPreparer.MAX_DECRYPTED || end == records.size()) {
+                chunks.add(records.subList(from, end));
+                from = end;
+                large = 0;
+            }
         }
-        return responses;
+        return chunks;
     }
 
     /**
@@ -142,25 +159,21 @@ public record ReviewHandler(
                 || self.isInvolved(submitted.proposal().header());
     }
 
-    private List<ReviewResponse> reviewChunk(SqlSession session, int lane, List<DecodedKafkaRecord> chunk) {
-        List<ReviewResponse> responses = new ArrayList<>();
-        for (DecodedKafkaRecord loggedEvents : chunk) {
-            for (Event event : loggedEvents.events()) {
-                reviewer.onProposal(session, requireIntact(event, loggedEvents, lane), loggedEvents.appendTime())
-                        .ifPresent(responses::add);
-            }
-        }
-        return responses;
+    private Future<List<ReviewResponse>> review(List<PreparedProposal> proposals) {
+        return store.write(session -> proposals.stream()
+                        .flatMap(proposal -> reviewer.onProposal(session, proposal).stream())
+                        .toList())
+                .onSuccess(responses -> proposals.forEach(proposal -> indexIfApproved(proposal, responses)));
     }
 
-    private ProposalSubmitted requireIntact(Event event, DecodedKafkaRecord loggedEvents, int lane) {
-        if (!(event instanceof ProposalSubmitted submitted)) {
-            throw new PoisonException(loggedEvents.position(), "event-misplaced");
-        }
-        new ProposalAuthenticityCheck(self).violation(submitted, lane).ifPresent(violation -> {
-            throw new PoisonException(loggedEvents.position(), violation);
-        });
-        return submitted;
+    private void indexIfApproved(PreparedProposal proposal, List<ReviewResponse> responses) {
+        ChangeId change = proposal.submitted().proposal().id();
+        proposal.content()
+                .filter(content -> responses.stream()
+                        .anyMatch(response -> response instanceof ReviewResponse.Approval
+                                && response.change().equals(change)))
+                .ifPresent(content -> self.searchIndexCache()
+                        .prepareInBackground(store, proposal.header().card(), change, content.resources()));
     }
 
     private Future<Void> send(int lane, List<ReviewResponse> responses) {

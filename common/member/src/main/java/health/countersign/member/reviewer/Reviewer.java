@@ -38,6 +38,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -90,15 +91,20 @@ public final class Reviewer {
      * approval or refusal. If the same proposal arrives again, nothing changes and the earlier response is returned.
      */
     public Optional<ReviewResponse> onProposal(SqlSession session, ProposalSubmitted submitted, Instant appended) {
+        return onProposal(session, new PreparedProposal(submitted, appended, Map.of(), Optional.empty()));
+    }
+
+    Optional<ReviewResponse> onProposal(SqlSession session, PreparedProposal prepared) {
+        ProposalSubmitted submitted = prepared.submitted();
         ChangeId change = submitted.proposal().id();
         ProposalTable proposals = new ProposalTable(session);
         Optional<ProposalState> knownState = proposals.state(change);
         if (knownState.isEmpty()) {
-            return onNewProposal(session, submitted, appended);
+            return onNewProposal(session, prepared);
         }
         Header header = submitted.proposal().header();
         if (!retention.hasEnded(self.lane(header.card()), header)) {
-            proposals.markLogged(submitted.proposal(), appended);
+            proposals.markLogged(submitted.proposal(), prepared.appended());
         }
         if (proposals.state(change).filter(ProposalState::isFinal).isPresent()) {
             return Optional.empty();
@@ -133,7 +139,7 @@ public final class Reviewer {
         List<ReviewFinding> findings =
                 review.review(header, stored.appended().orElseGet(clock::instant), clock.instant());
         return findings.isEmpty()
-                ? readAndReview(session, stored.proposal(), stored.ciphertext())
+                ? readAndReview(session, stored.proposal(), stored.ciphertext(), Optional.empty())
                 : refuse(session, stored.proposal(), review, findings);
     }
 
@@ -174,17 +180,20 @@ public final class Reviewer {
         return version > lane.version() ? self.epochs().at(version) : lane;
     }
 
-    private Optional<ReviewResponse> onNewProposal(SqlSession session, ProposalSubmitted submitted, Instant appended) {
+    private Optional<ReviewResponse> onNewProposal(SqlSession session, PreparedProposal prepared) {
+        ProposalSubmitted submitted = prepared.submitted();
+        Instant appended = prepared.appended();
         Proposal proposal = submitted.proposal();
         Header header = proposal.header();
         boolean erased = self.isErased(session, header);
         boolean reader = !erased && (self.reads(header) || new MissingContentTable(session).contains(proposal.id()));
+        SectionKeyImporter importer = new SectionKeyImporter(self, session, prepared.keys());
         if (!erased) {
-            new SectionKeyImporter(self, session).importIndexKeys(submitted);
+            importer.importIndexKeys(submitted);
         }
         Optional<Bytes> ciphertext = reader ? Optional.of(submitted.ciphertext()) : Optional.empty();
         boolean getsKeys = reader || (!erased && self.receivesSectionKeys(header));
-        List<ReviewFinding> keys = getsKeys ? new SectionKeyImporter(self, session).importKeys(submitted) : List.of();
+        List<ReviewFinding> keys = getsKeys ? importer.importKeys(submitted) : List.of();
         ProposalTable proposals = new ProposalTable(session);
         ContentState content = erased ? ContentState.ERASED : reader ? ContentState.WAITING : ContentState.CLOSED;
         if (new CommittedChangeTable(session).isCommitted(proposal.id())) {
@@ -207,7 +216,7 @@ public final class Reviewer {
             return refuse(session, proposal, review, findings);
         }
         return keys.isEmpty()
-                ? readAndReview(session, proposal, ciphertext)
+                ? readAndReview(session, proposal, ciphertext, prepared.content())
                 : respond(session, proposal, ReviewScope.CONTENT, new ReviewVerdict(keys, List.of()));
     }
 
@@ -235,11 +244,16 @@ public final class Reviewer {
     public Optional<ReviewResponse> resume(SqlSession session, StoredProposal waiting) {
         return new ReviewResponseTable(session).own(waiting.change()).isPresent()
                 ? Optional.empty()
-                : readAndReview(session, waiting.proposal(), waiting.ciphertext());
+                : readAndReview(session, waiting.proposal(), waiting.ciphertext(), Optional.empty());
     }
 
-    private Optional<ReviewResponse> readAndReview(SqlSession session, Proposal proposal, Optional<Bytes> ciphertext) {
-        ContentDecryptionResult result = new ChangeContentDecryptor(self, session).read(proposal.header(), ciphertext);
+    private Optional<ReviewResponse> readAndReview(
+            SqlSession session,
+            Proposal proposal,
+            Optional<Bytes> ciphertext,
+            Optional<ContentDecryptionResult.Opened> decrypted) {
+        ContentDecryptionResult result =
+                new ChangeContentDecryptor(self, session).read(proposal.header(), ciphertext, decrypted);
         ProposalTable proposals = new ProposalTable(session);
         if (result instanceof ContentDecryptionResult.Waiting) {
             return Optional.empty();
@@ -288,7 +302,8 @@ public final class Reviewer {
         }
         ReviewVerdict verdict = readiness == ReviewReadiness.READY ? findings : withIncompleteHistory(findings);
         if (verdict.approves()) {
-            new EntryTable(session).add(proposal, opened.content());
+            new EntryTable(session)
+                    .add(proposal, opened.content(), opened.storedBodies().get());
         }
         return (verdict.approves() && opened.content().hasAttachments()
                         ? withFiles(session, proposal, verdict)

@@ -22,8 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Imports the keys that a proposal carries for this organization. */
-record SectionKeyImporter(LocalMember self, SqlSession session) {
+/**
+ * Imports the keys that a proposal carries for this organization.
+ *
+ * @param unwrapped the keys that have already been decrypted
+ */
+record SectionKeyImporter(LocalMember self, SqlSession session, Map<Wrap, Bytes> unwrapped) {
 
     /**
      * Stores the keys that a change introduces: new keys for its section, and its own key if it is restricted. If the
@@ -42,7 +46,7 @@ record SectionKeyImporter(LocalMember self, SqlSession session) {
         Optional<Bytes> key = ownWraps(submitted)
                 .filter(wrap -> wrap.purpose() == Wrap.Purpose.RESTRICTED)
                 .findFirst()
-                .flatMap(self::unwrap)
+                .flatMap(this::unwrap)
                 .map(Bytes::of);
         key.ifPresent(secret ->
                 new RestrictedChangeTable(session).addKey(submitted.proposal().id(), secret));
@@ -57,7 +61,7 @@ record SectionKeyImporter(LocalMember self, SqlSession session) {
         Map<Wrap.Purpose, byte[]> keys = new EnumMap<>(Wrap.Purpose.class);
         ownWraps(submitted)
                 .filter(wrap -> wrap.section() == header.section() && wrap.purpose() != Wrap.Purpose.RESTRICTED)
-                .forEach(wrap -> self.unwrap(wrap).ifPresent(key -> keys.put(wrap.purpose(), key)));
+                .forEach(wrap -> unwrap(wrap).ifPresent(key -> keys.put(wrap.purpose(), key)));
         if (keys.size() < Wrap.Purpose.ofSection().size()) {
             return List.of(MandatoryRefusalReason.KEY_UNUSABLE.finding());
         }
@@ -110,9 +114,13 @@ record SectionKeyImporter(LocalMember self, SqlSession session) {
         ownWraps(submitted)
                 .filter(wrap -> wrap.section() != proposal.header().section()
                         && !new ErasureTable(session).cover(proposal.header(), wrap.section()))
-                .forEach(wrap -> self.unwrap(wrap)
+                .forEach(wrap -> unwrap(wrap)
                         .ifPresent(key -> new SectionKeyTable(session)
                                 .addIndex(wrap.card(), wrap.section(), proposal.id(), Bytes.of(key))));
+    }
+
+    private Optional<byte[]> unwrap(Wrap wrap) {
+        return Optional.ofNullable(unwrapped.get(wrap)).map(Bytes::array).or(() -> self.unwrap(wrap));
     }
 
     private Stream<Wrap> ownWraps(ProposalSubmitted submitted) {

@@ -18,6 +18,7 @@ import health.countersign.domain.Nonce;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
@@ -32,11 +33,13 @@ import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordTooLargeException;
+import health.countersign.store.content.CompressedContentCodec;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.ContentMerkleTree;
 import health.countersign.store.content.SectionKeyContentCipher;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.StoredBodyCodec;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalOutbox;
@@ -153,9 +156,16 @@ public record ProposalSigner(
         restricted.ifPresent(key -> wraps.addAll(key.wraps()));
         submission.handover().ifPresent(handover -> wraps.addAll(sections.indexKeys(parties, handover)));
         byte[] contentKey = resolved.keys().contentKey(restricted.map(RestrictedChangeKey::secret));
-        ProposalSubmitted signed = encryptAndSign(own, header, draft.content(), contentKey, wraps);
+        byte[] plain = plaintext(epoch, draft.content());
+        ProposalSubmitted signed = encryptAndSign(own, header, plain, contentKey, wraps);
         restricted.ifPresent(key -> key.store(session, signed.proposal().id()));
-        return store(session, signed, draft.content(), resolved.keys());
+        return store(session, signed, draft.content(), CompressedContentCodec.isCompressed(plain), resolved.keys());
+    }
+
+    private static byte[] plaintext(Epoch epoch, Content content) {
+        return epoch.allows(ProtocolFeature.COMPRESSION)
+                ? CompressedContentCodec.encode(content).orElseGet(content::bytes)
+                : content.bytes();
     }
 
     private static HeaderExtensions extensions(
@@ -229,8 +239,8 @@ public record ProposalSigner(
     }
 
     private ProposalSubmitted encryptAndSign(
-            OnlinePrivateKeys own, Header draft, Content content, byte[] contentKey, List<Wrap> wraps) {
-        Bytes ciphertext = SectionKeyContentCipher.encrypt(contentKey, draft, content.bytes());
+            OnlinePrivateKeys own, Header draft, byte[] plain, byte[] contentKey, List<Wrap> wraps) {
+        Bytes ciphertext = SectionKeyContentCipher.encrypt(contentKey, draft, plain);
         Header header = draft.withContent(
                 new ContentReference(ciphertext.digest(), draft.content().key()));
         return new ProposalSubmitted(
@@ -276,7 +286,8 @@ public record ProposalSigner(
         return new ProposalWithdrawalSigner(self, session).withdraw(change);
     }
 
-    private OutboxRecord store(SqlSession session, ProposalSubmitted submitted, Content content, SectionKeySet keys) {
+    private OutboxRecord store(
+            SqlSession session, ProposalSubmitted submitted, Content content, boolean compressed, SectionKeySet keys) {
         Proposal proposal = submitted.proposal();
         Header header = proposal.header();
         byte[] record = EventCodec.encode(List.of(submitted));
@@ -293,7 +304,7 @@ public record ProposalSigner(
                         ContentState.OPEN,
                         Optional.empty(),
                         Optional.of(submitted.ciphertext()));
-        new EntryTable(session).add(proposal, content);
+        new EntryTable(session).add(proposal, content, StoredBodyCodec.encode(content.entries(), compressed));
         if (header.createsKeys()) {
             new SectionKeyTable(session)
                     .add(header.card(), header.section(), new SectionKeyTable.SectionKeyRow(proposal.id(), keys));

@@ -241,11 +241,22 @@ public final class Submitter {
             boolean complete,
             BiConsumer<SqlSession, OutboxRecord> inTransaction) {
         return store.write(session -> {
-            group.forEach(submission -> new ErasedDataCheck(session).check(submission, registration));
-            List<OutboxRecord> records = signer.sign(session, group, complete);
-            inTransaction.accept(session, last(records));
-            return records;
-        });
+                    group.forEach(submission -> new ErasedDataCheck(session).check(submission, registration));
+                    List<OutboxRecord> records = signer.sign(session, group, complete);
+                    inTransaction.accept(session, last(records));
+                    return records;
+                })
+                .onSuccess(records -> {
+                    for (int i = 0; i < group.size(); i++) {
+                        signer.self()
+                                .searchIndexCache()
+                                .prepareInBackground(
+                                        store,
+                                        records.get(i).card(),
+                                        records.get(i).change(),
+                                        group.get(i).resources());
+                    }
+                });
     }
 
     /** Publishes a signed and stored proposal to Kafka. If Kafka does not acknowledge it, it is sent again later. */

@@ -46,7 +46,7 @@ public record ChangeApplier(LocalMember self, SqlSession session) {
             new RestrictedChangeTable(session).add(proposal);
         }
         new ErasedCopyRestorer(self, session).onCommit(change);
-        new CommittedContentApplier(self, session).materialize(proposal);
+        new CommittedContentApplier(self, session).materializeLatest(proposal);
         new OwnConsentAccessTracker(self, session).onCommit(proposal, now);
         header.handover().ifPresent(next -> new CardHandoverApplier(self, session).apply(header, next));
         if (header.erasure().isPresent()) {

@@ -93,6 +93,24 @@ class ErasureTest extends InMemoryConsortiumTestBase {
     }
 
     @Test
+    void erasureLeavesNoTraceOfCompressedEntries() throws Exception {
+        consortium.write(AUTHOR, InMemoryConsortium.largeChange(card, MARKER));
+        byte[] compressed = consortium
+                .member("clinic")
+                .read(session -> session.one(
+                                "SELECT body FROM entries WHERE id = ?", row -> row.getBytes(1), MARKER + "7")
+                        .orElseThrow());
+        assertThat(new String(compressed, StandardCharsets.ISO_8859_1)).doesNotContain("resourceType");
+        assertThat(filesWith(compressed)).isNotEmpty();
+
+        erase(Section.MEDICAL);
+        Stream.of(AUTHOR, "hospital-b", "clinic")
+                .forEach(holder -> consortium.member(holder).database().scrub().join());
+
+        assertThat(filesWith(compressed)).isEmpty();
+    }
+
+    @Test
     void erasedSectionCanBeWrittenAgainButErasedCardCannot() {
         erase(Section.MEDICAL);
         assertThat(consortium

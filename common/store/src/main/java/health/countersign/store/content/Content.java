@@ -154,11 +154,15 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
     }
 
     /**
-     * Parses the decrypted content of a change, and checks its structure strictly.
+     * Parses the decrypted content of a change, whether or not it is compressed, and checks its structure strictly.
      *
      * @throws MalformedException if the content does not have the expected structure
      */
     public static Content of(byte[] plain) {
+        return CompressedContentCodec.isCompressed(plain) ? CompressedContentCodec.decode(plain) : ofJson(plain);
+    }
+
+    static Content ofJson(byte[] plain) {
         try {
             StrictObjectReader fields = StrictObjectReader.of(StrictJson.read(plain, LIMITS));
             Content content = new Content(

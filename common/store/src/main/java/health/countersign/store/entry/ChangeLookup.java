@@ -72,7 +72,7 @@ public record ChangeLookup(SqlSession session) {
                 row -> new UncommittedEntry(
                         new IndexedChange(row.getLong(1), new ChangeId(row.getString(2))),
                         Section.of(row.getString(3)),
-                        Optional.ofNullable(row.getBytes(4)).map(Bytes::of)),
+                        Optional.ofNullable(row.getBytes(4)).map(StoredBodyCodec::decode)),
                 limit);
     }
 }

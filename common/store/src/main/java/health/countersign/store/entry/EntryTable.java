@@ -13,6 +13,7 @@ import health.countersign.store.proposal.ProposalState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,31 +38,37 @@ public record EntryTable(SqlSession session) {
         }
     }
 
-    /** Stores the entries and attachments of a stored proposal. Idempotent. */
-    public void add(Proposal proposal, Content content) {
+    /**
+     * Stores the entries and attachments of a stored proposal. Idempotent.
+     *
+     * @param bodies the entries' bodies, as {@link StoredBodyCodec#encode} returns them
+     */
+    public void add(Proposal proposal, Content content, List<Bytes> bodies) {
         Header header = proposal.header();
-        add(proposal.id(), header.card(), header.section(), content.entries());
+        add(proposal.id(), header.card(), header.section(), content.entries(), bodies);
         new AttachmentTable(session).add(proposal, content);
     }
 
-    void add(ChangeId change, CardId card, Section section, List<Content.Entry> entries) {
+    void add(ChangeId change, CardId card, Section section, List<Content.Entry> entries, List<Bytes> bodies) {
+        long ord = ord(change);
+        List<Object[]> rows = new ArrayList<>();
         for (int position = 0; position < entries.size(); position++) {
             Content.Entry entry = entries.get(position);
-            session.update(
-                    "INSERT INTO entries (ord, place, card, section, type, id, body, listed) VALUES"
-                            + " ((SELECT ord FROM proposals WHERE change_id = ?), ?, ?, ?, ?, ?, ?, 1)"
-                            + " ON CONFLICT DO NOTHING",
-                    change.hex(),
-                    position,
-                    card.value(),
-                    section.wire(),
-                    entry.type(),
-                    entry.id(),
-                    entry.body().array());
+            byte[] body = bodies.get(position).array();
+            rows.add(new Object[] {ord, position, card.value(), section.wire(), entry.type(), entry.id(), body});
             if (entry.type().equals(PatientIndex.TYPE)) {
                 new PatientIndex(session).add(change, position, entry.id(), entry.body());
             }
         }
+        session.updateEach(
+                "INSERT INTO entries (ord, place, card, section, type, id, body, listed)"
+                        + " VALUES (?, ?, ?, ?, ?, ?, ?, 1) ON CONFLICT DO NOTHING",
+                rows);
+    }
+
+    private long ord(ChangeId change) {
+        return session.one("SELECT ord FROM proposals WHERE change_id = ?", row -> row.getLong(1), change.hex())
+                .orElseThrow();
     }
 
     /** Returns the entries of a change. The list is empty if this organization cannot read the change. */
@@ -79,23 +86,26 @@ public record EntryTable(SqlSession session) {
     }
 
     /**
-     * Makes this version the current version of its entry. The caller must also add it to the {@link
-     * FhirIdAndSearchIndex}.
+     * Makes versions that one change wrote the current versions of their entries. The caller must also add them to the
+     * {@link FhirIdAndSearchIndex}.
      */
-    public void commit(CardId card, EntryVersion entry) {
-        session.update(
-                "INSERT INTO current_entries (card, type, id, section, ord, place, listed)"
-                        + " VALUES (?, ?, ?, ?, (SELECT ord FROM proposals WHERE change_id = ?), ?,"
-                        + " (SELECT ord FROM proposals WHERE change_id = ?))"
+    public void commit(CardId card, ChangeId change, List<EntryVersion> entries) {
+        long ord = ord(change);
+        session.updateEach(
+                "INSERT INTO current_entries (card, type, id, section, ord, place, listed) VALUES (?, ?, ?, ?, ?, ?, ?)"
                         + " ON CONFLICT (card, type, id) DO UPDATE SET section = excluded.section,"
                         + " ord = excluded.ord, place = excluded.place, listed = excluded.listed",
-                card.value(),
-                entry.type(),
-                entry.id(),
-                entry.section().wire(),
-                entry.change().hex(),
-                entry.position(),
-                entry.change().hex());
+                entries.stream()
+                        .map(entry -> new Object[] {
+                            card.value(),
+                            entry.type(),
+                            entry.id(),
+                            entry.section().wire(),
+                            ord,
+                            entry.position(),
+                            ord
+                        })
+                        .toList());
     }
 
     /** Returns the committed entries of a card. */
@@ -184,6 +194,6 @@ public record EntryTable(SqlSession session) {
                 Section.of(row.getString(3)),
                 row.getString(4),
                 row.getString(5),
-                Bytes.of(row.getBytes(6)));
+                StoredBodyCodec.decode(row.getBytes(6)));
     }
 }

@@ -4,11 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.search.CardIndexKeyBuilder;
-import health.countersign.fhir.search.GlobalIndexKeyBuilder;
-import health.countersign.fhir.search.IndexedSearchValues;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.engine.SqlSession;
@@ -19,7 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Indexes the committed entries for FHIR clients and assigns each entry a FHIR id. The original ids, which the authors
@@ -33,6 +31,10 @@ import java.util.stream.Stream;
 public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
     private static final int ID_LENGTH = 32;
     private static final int BATCH_SIZE = 500;
+    private static final String INSERT = "INSERT INTO resources (ord, place, type, name, card, id, height, search,"
+            + " everywhere, on_card, edition) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 1, 1)";
+    private static final String INSERT_KEY =
+            "INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?) ON CONFLICT DO NOTHING";
 
     /**
      * An entry and the FHIR id that is assigned to it.
@@ -53,12 +55,44 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
         }
     }
 
+    /**
+     * The properties of a committed change that all of its entries share.
+     *
+     * @param own whether this organization wrote the change
+     */
+    private record Origin(CardId card, long ord, long height, boolean own) {}
+
     /** Indexes an entry that has just become the current version. */
     public void put(CardId card, EntryVersion entry) {
+        putAll(card, entry.change(), List.of(entry), version -> SearchIndexEntry.of(card, version));
+    }
+
+    /** Indexes the entries of one change that have just become the current versions. */
+    public void putAll(
+            CardId card,
+            ChangeId change,
+            List<EntryVersion> entries,
+            Function<EntryVersion, SearchIndexEntry> indexer) {
+        Origin origin = session.one(
+                        "SELECT p.ord, c.height, p.author FROM changes c JOIN proposals p ON p.change_id = c.change_id"
+                                + " WHERE c.change_id = ?",
+                        row -> new Origin(
+                                card,
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getString(3).equals(self.value())),
+                        change.hex())
+                .orElseThrow();
         PatientSimilarityIndex matches = new PatientSimilarityIndex(session);
-        patient(card, entry).map(CurrentResourceVersion::version).ifPresent(matches::remove);
-        index(card, entry);
-        patient(card, entry).ifPresent(matches::add);
+        List<Object[]> keys = new ArrayList<>();
+        for (EntryVersion entry : entries) {
+            SearchIndexEntry indexed = indexer.apply(entry);
+            patient(card, entry).map(CurrentResourceVersion::version).ifPresent(matches::remove);
+            store(origin, entry, indexed);
+            indexed.keys().forEach(key -> keys.add(new Object[] {key, origin.ord(), entry.position()}));
+            patient(card, entry).ifPresent(matches::add);
+        }
+        session.updateEach(INSERT_KEY, keys);
     }
 
     /** Returns the currently indexed version of a Patient entry, or empty if the entry is not a Patient. */
@@ -68,62 +102,42 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
                 : Optional.empty();
     }
 
-    private void index(CardId card, EntryVersion entry) {
-        NameOwner owner = session.one(
-                        NameOwner.SELECT + "WHERE card = ? AND id = ? AND type = ?",
-                        NameOwner::row,
-                        card.value(),
-                        entry.id(),
-                        entry.type())
-                .orElseGet(() -> assignName(entry.type(), preferredName(card, entry)));
-        IndexedSearchValues values = IndexedSearchValues.of(read(entry.body()));
-        session.update(
-                "DELETE FROM resources WHERE card = ? AND id = ? AND type = ?", card.value(), entry.id(), entry.type());
-        session.update(
-                "INSERT INTO resources (ord, place, type, name, card, id, height, search, everywhere, on_card,"
-                        + " edition) VALUES ((SELECT ord FROM proposals WHERE change_id = ?),"
-                        + " ?, ?, ?, ?, ?, ?, ?, ?, 1, 1)",
-                entry.change().hex(),
+    private void store(Origin origin, EntryVersion entry, SearchIndexEntry indexed) {
+        NameOwner preferred = preferredName(origin, entry, indexed);
+        // Most entries are new and get their preferred id, which takes only this one statement.
+        if (insert(INSERT + " ON CONFLICT DO NOTHING", origin, entry, preferred, indexed)) {
+            return;
+        }
+        Object[] key = {origin.card().value(), entry.id(), entry.type()};
+        NameOwner owner = session.one(NameOwner.SELECT + "WHERE card = ? AND id = ? AND type = ?", NameOwner::row, key)
+                .orElseGet(() -> assignName(entry.type(), preferred));
+        session.update("DELETE FROM resources WHERE card = ? AND id = ? AND type = ?", key);
+        insert(INSERT, origin, entry, owner, indexed);
+    }
+
+    private boolean insert(String sql, Origin origin, EntryVersion entry, NameOwner owner, SearchIndexEntry indexed) {
+        int rows = session.update(
+                sql,
+                origin.ord(),
                 entry.position(),
                 entry.type(),
                 owner.name(),
-                card.value(),
+                origin.card().value(),
                 entry.id(),
                 owner.height(),
-                values.text(),
-                globalId(card, entry.type(), entry.id()));
-        session.updateEach(
-                "INSERT INTO resource_keys (key, ord, place) VALUES"
-                        + " (?, (SELECT ord FROM proposals WHERE change_id = ?), ?) ON CONFLICT DO NOTHING",
-                keys(card, entry.type(), values)
-                        .map(key -> new Object[] {key, entry.change().hex(), entry.position()})
-                        .toList());
-    }
-
-    private static Stream<String> keys(CardId card, String type, IndexedSearchValues values) {
-        return Stream.of(
-                        GlobalIndexKeyBuilder.of(type, values),
-                        CardIndexKeyBuilder.of(card.value(), type, values),
-                        GlobalIndexKeyBuilder.crossCard(values))
-                .flatMap(keys -> keys);
+                indexed.search(),
+                indexed.globalId());
+        return rows > 0;
     }
 
     /**
      * Returns the preferred FHIR id for a new entry, without checking whether it is already taken. The entry keeps its
      * original id if that is a UUID or if this organization wrote the entry. Any other id could collide with another
-     * organization's ids, so a new one is derived from the card, type and original id.
+     * organization's ids, so the entry gets its global id instead.
      */
-    private NameOwner preferredName(CardId card, EntryVersion entry) {
-        return session.one(
-                        "SELECT c.height, p.author FROM changes c JOIN proposals p ON p.change_id = c.change_id"
-                                + " WHERE c.change_id = ?",
-                        row -> {
-                            boolean keepsId = row.getString(2).equals(self.value()) || FhirReference.isUuid(entry.id());
-                            String name = keepsId ? entry.id() : deriveId(card, entry.type(), entry.id(), 0);
-                            return new NameOwner(name, card, entry.id(), row.getLong(1));
-                        },
-                        entry.change().hex())
-                .orElseThrow();
+    private static NameOwner preferredName(Origin origin, EntryVersion entry, SearchIndexEntry indexed) {
+        String name = origin.own() || FhirReference.isUuid(entry.id()) ? entry.id() : indexed.globalId();
+        return new NameOwner(name, origin.card(), entry.id(), origin.height());
     }
 
     /** Assigns a FHIR id. In a collision, the entry that appeared first on the ledger keeps the id. */
@@ -217,14 +231,15 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
         List<Object[]> rows = new ArrayList<>();
         for (CurrentResourceVersion resource : batch) {
             CurrentResourceVersion.Version version = resource.version();
-            IndexedSearchValues values =
-                    IndexedSearchValues.of(read(resources.content(resource).body()));
-            keys(resource.card(), resource.type(), values)
-                    .forEach(key -> keys.add(new Object[] {key, version.ord(), version.place()}));
-            String globalId = globalId(resource.card(), resource.type(), resource.id());
-            rows.add(new Object[] {globalId, values.text(), version.ord(), version.place()});
+            SearchIndexEntry indexed = SearchIndexEntry.of(
+                    resource.card(),
+                    resource.type(),
+                    resource.id(),
+                    read(resources.content(resource).body()));
+            indexed.keys().forEach(key -> keys.add(new Object[] {key, version.ord(), version.place()}));
+            rows.add(new Object[] {indexed.globalId(), indexed.search(), version.ord(), version.place()});
         }
-        session.updateEach("INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?) ON CONFLICT DO NOTHING", keys);
+        session.updateEach(INSERT_KEY, keys);
         session.updateEach(
                 "UPDATE resources SET everywhere = ?, search = ?, on_card = 1, edition = 1 WHERE ord = ? AND place = ?",
                 rows);

@@ -1,6 +1,5 @@
 package health.countersign.store.entry;
 
-import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
@@ -42,7 +41,8 @@ public record PendingEntryFinder(SqlSession session) {
                 return new PendingEntry(new ChangeId(row.getString(1)), card, Optional.empty());
             }
             String id = row.getString(6);
-            IndexedSearchValues values = IndexedSearchValues.of(FhirIdAndSearchIndex.read(Bytes.of(row.getBytes(7))));
+            IndexedSearchValues values =
+                    IndexedSearchValues.of(FhirIdAndSearchIndex.read(StoredBodyCodec.decode(row.getBytes(7))));
             Version version = new Version(row.getLong(3), row.getInt(4));
             return new PendingEntry(
                     new ChangeId(row.getString(1)),

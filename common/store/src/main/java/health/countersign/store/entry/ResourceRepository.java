@@ -330,7 +330,7 @@ public record ResourceRepository(SqlSession session) {
                                 new ChangeId(row.getString(1)),
                                 resource.changed(),
                                 new OrganizationId(row.getString(2)),
-                                Bytes.of(row.getBytes(3))),
+                                StoredBodyCodec.decode(row.getBytes(3))),
                         resource.version().ord(),
                         resource.version().place())
                 .orElseThrow();
@@ -381,7 +381,7 @@ public record ResourceRepository(SqlSession session) {
                         new ChangeId(row.getString(1)),
                         row.getLong(2),
                         new OrganizationId(row.getString(3)),
-                        Bytes.of(row.getBytes(4))),
+                        StoredBodyCodec.decode(row.getBytes(4))),
                 resource.version().ord(),
                 resource.changed(),
                 resource.card().value(),

@@ -5,6 +5,7 @@ import health.countersign.domain.CardId;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.StoredBodyCodec;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -39,6 +40,7 @@ public record CommittedVersionFinder(SqlSession session) {
     }
 
     private static CommittedVersion row(ResultSet row) throws SQLException {
-        return new CommittedVersion(row.getString(1), FhirJsonCodec.read(row.getBytes(2)), row.getBoolean(3));
+        return new CommittedVersion(
+                row.getString(1), FhirJsonCodec.read(StoredBodyCodec.decode(row.getBytes(2))), row.getBoolean(3));
     }
 }

@@ -183,9 +183,13 @@ public record ProposalTable(SqlSession session) {
                         + " AND (state IN ('pending', 'endorsed') OR appended = 0)",
                 appended.toEpochMilli(),
                 change);
+        session.update(
+                "UPDATE proposals SET state = 'pending', appended = ? WHERE change_id = ? AND state = 'submitted'",
+                appended.toEpochMilli(),
+                change);
         int reopened = session.update(
-                "UPDATE proposals SET state = 'pending', appended = ? WHERE change_id = ? AND (state = 'submitted'"
-                        + " OR (state = 'expired' AND outcome IS NULL AND replaced_by IS NULL))",
+                "UPDATE proposals SET state = 'pending', appended = ? WHERE change_id = ?"
+                        + " AND state = 'expired' AND outcome IS NULL AND replaced_by IS NULL",
                 appended.toEpochMilli(),
                 change);
         if (reopened == 1) {

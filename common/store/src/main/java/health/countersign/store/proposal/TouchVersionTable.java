@@ -2,9 +2,7 @@ package health.countersign.store.proposal;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.store.engine.SqlSession;
 import java.util.List;
@@ -76,17 +74,20 @@ public record TouchVersionTable(SqlSession session) {
     }
 
     void addPending(Proposal proposal, long ord) {
-        Header header = proposal.header();
-        for (Touch touch : header.touches()) {
-            session.update(
-                    "INSERT INTO pending_touches (card, touch, change_id, base, ord) VALUES (?, ?, ?, ?, ?)"
-                            + " ON CONFLICT DO NOTHING",
-                    header.card().value(),
-                    touch.key().hex(),
-                    proposal.id().hex(),
-                    touch.base().map(ChangeId::hex).orElse(null),
-                    ord);
-        }
+        String card = proposal.header().card().value();
+        String change = proposal.id().hex();
+        session.updateEach(
+                "INSERT INTO pending_touches (card, touch, change_id, base, ord) VALUES (?, ?, ?, ?, ?)"
+                        + " ON CONFLICT DO NOTHING",
+                proposal.header().touches().stream()
+                        .map(touch -> new Object[] {
+                            card,
+                            touch.key().hex(),
+                            change,
+                            touch.base().map(ChangeId::hex).orElse(null),
+                            ord
+                        })
+                        .toList());
     }
 
     public void removePending(ChangeId change) {
@@ -99,20 +100,15 @@ public record TouchVersionTable(SqlSession session) {
 
     /** Records a committed change as the current version of each item, such as an entry, that it modifies. */
     public void commit(Proposal proposal) {
-        Header header = proposal.header();
-        for (Touch touch : header.touches()) {
-            session.update(
-                    "INSERT INTO current_touches (card, touch, change_id) VALUES (?, ?, ?)"
-                            + " ON CONFLICT (card, touch) DO UPDATE SET change_id = excluded.change_id",
-                    header.card().value(),
-                    touch.key().hex(),
-                    proposal.id().hex());
-            session.update(
-                    "DELETE FROM pending_touches WHERE card = ? AND touch = ? AND change_id = ?",
-                    header.card().value(),
-                    touch.key().hex(),
-                    proposal.id().hex());
-        }
+        String card = proposal.header().card().value();
+        String change = proposal.id().hex();
+        session.updateEach(
+                "INSERT INTO current_touches (card, touch, change_id) VALUES (?, ?, ?)"
+                        + " ON CONFLICT (card, touch) DO UPDATE SET change_id = excluded.change_id",
+                proposal.header().touches().stream()
+                        .map(touch -> new Object[] {card, touch.key().hex(), change})
+                        .toList());
+        session.update("DELETE FROM pending_touches WHERE card = ? AND change_id = ?", card, change);
     }
 
     private static Optional<ChangeId> successor(Optional<ChangeId> version, List<Pending> pending) {

@@ -73,9 +73,9 @@ record PatientFixture(SqlSession session) {
         Bytes body = Bytes.of(FhirJsonCodec.bytes(patient));
         Content.Entry entry = new Content.Entry("Patient", patient.get("id").asText(), body);
         EntryTable entries = new EntryTable(session);
-        entries.add(change, card, Section.IDENTITY, List.of(entry));
+        entries.add(change, card, Section.IDENTITY, List.of(entry), List.of(entry.body()));
         EntryTable.EntryVersion entryVersion = entries.of(change).get(0);
-        entries.commit(card, entryVersion);
+        entries.commit(card, entryVersion.change(), List.of(entryVersion));
         new FhirIdAndSearchIndex(session, SELF).put(card, entryVersion);
     }
 }

@@ -51,7 +51,10 @@ public abstract class PatientIndexContract extends AuditLogContract {
         run(session -> {
             addPatient(session, 1, CARD, "p1", "{'value':'wrong'}");
             new EntryTable(session)
-                    .commit(CARD, new EntryTable(session).of(change(1)).get(0));
+                    .commit(
+                            CARD,
+                            change(1),
+                            new EntryTable(session).of(change(1)).subList(0, 1));
             new ProposalTable(session).committed(change(1));
             addPatient(session, 2, CARD, "p1", "{'value':'right'}");
         });
@@ -62,7 +65,10 @@ public abstract class PatientIndexContract extends AuditLogContract {
 
         write(session -> {
             new EntryTable(session)
-                    .commit(CARD, new EntryTable(session).of(change(2)).get(0));
+                    .commit(
+                            CARD,
+                            change(2),
+                            new EntryTable(session).of(change(2)).subList(0, 1));
             new ProposalTable(session).committed(change(2));
             addPatient(session, 3, CARD, "p1", "{'value':'refused'}");
             return session.update("UPDATE proposals SET state = 'rejected' WHERE ord = 3");
@@ -139,12 +145,8 @@ public abstract class PatientIndexContract extends AuditLogContract {
                 change(change).hex(),
                 card.value());
         byte[] bytes = body.replace('\'', '"').getBytes(UTF_8);
-        new EntryTable(session)
-                .add(
-                        change(change),
-                        card,
-                        Section.IDENTITY,
-                        List.of(new Content.Entry("Patient", id, Bytes.of(bytes))));
+        Content.Entry entry = new Content.Entry("Patient", id, Bytes.of(bytes));
+        new EntryTable(session).add(change(change), card, Section.IDENTITY, List.of(entry), List.of(entry.body()));
     }
 
     public static ChangeId change(int n) {

@@ -52,15 +52,11 @@ public abstract class StoredResourceContract extends MatchIndexContract {
                     number,
                     height,
                     new byte[0]);
-            new EntryTable(session)
-                    .add(
-                            change(number),
-                            card,
-                            Section.MEDICAL,
-                            List.of(new Content.Entry(type, id, Bytes.of(body.getBytes(UTF_8)))));
+            Content.Entry entry = new Content.Entry(type, id, Bytes.of(body.getBytes(UTF_8)));
+            new EntryTable(session).add(change(number), card, Section.MEDICAL, List.of(entry), List.of(entry.body()));
             EntryTable.EntryVersion entryVersion =
                     new EntryTable(session).of(change(number)).get(0);
-            new EntryTable(session).commit(card, entryVersion);
+            new EntryTable(session).commit(card, entryVersion.change(), List.of(entryVersion));
             return entryVersion;
         }
 

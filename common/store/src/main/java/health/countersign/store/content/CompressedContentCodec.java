@@ -1,0 +1,138 @@
+package health.countersign.store.content;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.MalformedException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.zip.DataFormatException;
+import java.util.zip.Deflater;
+import java.util.zip.Inflater;
+
+/**
+ * Encodes and decodes the compressed form of a change's plaintext, which the protocol reference specifies. The form
+ * requires the protocol feature {@code compression}.
+ */
+public final class CompressedContentCodec {
+    /** Smaller changes gain little, because their signatures and headers take more space than their content. */
+    private static final int MIN_BYTES = 8 * 1024;
+
+    /** The largest uncompressed size. It is about as much as a Kafka record holds without compression. */
+    static final int MAX_BYTES = 512 * 1024;
+
+    /** The plaintext is padded to a multiple of this size, so that its length tells less about the content. */
+    private static final int PADDING_BYTES = 1024;
+
+    private static final byte MARKER = 1;
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
+    private static final Bytes NO_BODY = Bytes.of(new byte[0]);
+
+    private CompressedContentCodec() {}
+
+    /** Returns the compressed plaintext, or empty if the content is too small, too large or not compressible. */
+    public static Optional<byte[]> encode(Content content) {
+        long bodyBytes = content.entries().stream()
+                .mapToLong(entry -> entry.body().length())
+                .sum();
+        if (bodyBytes < MIN_BYTES || bodyBytes > MAX_BYTES) {
+            return Optional.empty();
+        }
+        byte[] manifest = withBodies(content, entry -> NO_BODY).bytes();
+        ByteBuffer parts = ByteBuffer.allocate(manifest.length
+                + (int) bodyBytes
+                + Integer.BYTES * (content.entries().size() + 1));
+        parts.putInt(manifest.length).put(manifest);
+        content.entries()
+                .forEach(entry ->
+                        parts.putInt(entry.body().length()).put(entry.body().array()));
+        return parts.capacity() > MAX_BYTES ? Optional.empty() : deflate(parts.array());
+    }
+
+    private static Optional<byte[]> deflate(byte[] parts) {
+        Deflater deflater = new Deflater(Deflater.BEST_SPEED);
+        try {
+            deflater.setInput(parts);
+            deflater.finish();
+            ByteBuffer plain = ByteBuffer.allocate(parts.length).put(MARKER).putInt(parts.length);
+            deflater.deflate(plain);
+            int padded = (plain.position() + PADDING_BYTES - 1) / PADDING_BYTES * PADDING_BYTES;
+            return deflater.finished() ? Optional.of(Arrays.copyOf(plain.array(), padded)) : Optional.empty();
+        } finally {
+            deflater.end();
+        }
+    }
+
+    /** Returns whether a plaintext has the compressed form. The other form is JSON, which cannot start in this way. */
+    public static boolean isCompressed(byte[] plain) {
+        return plain.length > 0 && plain[0] == MARKER;
+    }
+
+    /**
+     * Parses a plaintext in the compressed form.
+     *
+     * @throws MalformedException if the plaintext is invalid, or expands to more than 512 KiB
+     */
+    static Content decode(byte[] plain) {
+        try {
+            ByteBuffer parts = ByteBuffer.wrap(inflate(plain));
+            Content manifest = Content.ofJson(nextPart(parts));
+            Content content = withBodies(manifest, entry -> {
+                require(entry.body().length() == 0);
+                return Bytes.of(nextPart(parts));
+            });
+            require(!parts.hasRemaining());
+            return content;
+        } catch (BufferUnderflowException | DataFormatException e) {
+            throw malformed();
+        }
+    }
+
+    private static byte[] inflate(byte[] plain) throws DataFormatException {
+        ByteBuffer input = ByteBuffer.wrap(plain);
+        require(plain.length > HEADER_BYTES && input.get() == MARKER);
+        int size = input.getInt();
+        require(size >= 0 && size <= MAX_BYTES);
+        Inflater inflater = new Inflater();
+        try {
+            inflater.setInput(input);
+            // The extra byte reveals a stream that is longer than declared.
+            byte[] parts = new byte[size + 1];
+            require(inflater.inflate(parts) == size && inflater.finished());
+            while (input.hasRemaining()) {
+                require(input.get() == 0);
+            }
+            return Arrays.copyOf(parts, size);
+        } finally {
+            inflater.end();
+        }
+    }
+
+    private static byte[] nextPart(ByteBuffer parts) {
+        int length = parts.getInt();
+        require(length >= 0 && length <= parts.remaining());
+        byte[] part = new byte[length];
+        parts.get(part);
+        return part;
+    }
+
+    /** Returns a copy of the content in which the function has replaced the body of each entry, in order. */
+    private static Content withBodies(Content content, Function<Content.Entry, Bytes> body) {
+        List<Content.Entry> entries = new ArrayList<>();
+        content.entries().forEach(entry -> entries.add(new Content.Entry(entry.type(), entry.id(), body.apply(entry))));
+        return new Content(content.seed(), content.reason(), entries, content.facts(), content.citations());
+    }
+
+    private static void require(boolean valid) {
+        if (!valid) {
+            throw malformed();
+        }
+    }
+
+    private static MalformedException malformed() {
+        return new MalformedException("", "the compressed content of the change is malformed");
+    }
+}
