@@ -8,11 +8,15 @@ import org.rocksdb.Options;
 public final class RocksDbWriteBufferConfig implements RocksDBConfigSetter {
     private static final long WRITE_BUFFER = 8L * 1024 * 1024;
     private static final int WRITE_BUFFERS = 2;
+    private static final double BLOOM_FILTER_SHARE = 0.02;
 
     @Override
     public void setConfig(String storeName, Options options, Map<String, Object> configs) {
         options.setWriteBufferSize(WRITE_BUFFER);
         options.setMaxWriteBufferNumber(WRITE_BUFFERS);
+        // Most lookups are for keys that do not exist, and a Bloom filter answers them without searching the buffer.
+        options.setMemtablePrefixBloomSizeRatio(BLOOM_FILTER_SHARE);
+        options.setMemtableWholeKeyFiltering(true);
     }
 
     @Override

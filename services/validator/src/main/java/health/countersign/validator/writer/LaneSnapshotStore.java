@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
@@ -27,9 +29,17 @@ import org.slf4j.LoggerFactory;
 final class LaneSnapshotStore implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LaneSnapshotStore.class);
     private static final long WRITE_BUFFER = 8L * 1024 * 1024;
+    private static final double BLOOM_FILTER_SHARE = 0.02;
 
     private final Path directory;
+
+    /** Most lookups are for new entries. Without a filter, each of them would search every level on disk. */
+    private final BloomFilter filter = new BloomFilter();
+
     private final Options options = new Options()
+            .setTableFormatConfig(new BlockBasedTableConfig().setFilterPolicy(filter))
+            .setMemtablePrefixBloomSizeRatio(BLOOM_FILTER_SHARE)
+            .setMemtableWholeKeyFiltering(true)
             .setCreateIfMissing(true)
             .setWriteBufferSize(WRITE_BUFFER)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -151,6 +161,7 @@ final class LaneSnapshotStore implements AutoCloseable {
                 db.close();
                 writeOptions.close();
                 options.close();
+                filter.close();
             }
         } finally {
             lock.writeLock().unlock();
