@@ -5,6 +5,11 @@ import java.util.HexFormat;
 /** Encodes and validates fixed-length, lower-case hexadecimal strings. */
 final class Hex {
     private static final HexFormat FORMAT = HexFormat.of();
+    private static final boolean[] IS_DIGIT = new boolean[128];
+
+    static {
+        "0123456789abcdef".chars().forEach(digit -> IS_DIGIT[digit] = true);
+    }
 
     private Hex() {}
 
@@ -16,13 +21,13 @@ final class Hex {
     }
 
     private static boolean isLower(String hex) {
+        // Hashes alternate randomly between digits and letters, so a branch for each character would be slow.
+        boolean valid = true;
         for (int i = 0; i < hex.length(); i++) {
             char c = hex.charAt(i);
-            if ((c < '0' || c > '9') && (c < 'a' || c > 'f')) {
-                return false;
-            }
+            valid &= c < IS_DIGIT.length && IS_DIGIT[c];
         }
-        return true;
+        return valid;
     }
 
     static String of(byte[] bytes) {

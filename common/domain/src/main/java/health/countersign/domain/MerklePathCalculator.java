@@ -7,7 +7,11 @@ import java.util.List;
 /** A {@link MerkleTree} that retains its nodes, so that the paths of many leaves can be computed without rehashing. */
 public final class MerklePathCalculator {
     /** A tree node. The children of a leaf are null. */
-    private record Node(Digest hash, int leaves, Node left, Node right) {}
+    private record Node(Bytes hash, int leaves, Node left, Node right) {
+        Digest digest() {
+            return Digest.ofBytes(hash.array());
+        }
+    }
 
     private final Node top;
 
@@ -18,16 +22,17 @@ public final class MerklePathCalculator {
 
     private static Node node(List<Digest> leaves, int from, int size) {
         if (size == 1) {
-            return new Node(leaves.get(from), 1, null, null);
+            return new Node(Bytes.of(leaves.get(from).bytes()), 1, null, null);
         }
         int split = MerkleTree.split(size);
         Node left = node(leaves, from, split);
         Node right = node(leaves, from + split, size - split);
-        return new Node(MerkleTree.node(left.hash(), right.hash()), size, left, right);
+        return new Node(
+                Bytes.of(MerkleTree.node(left.hash().array(), right.hash().array())), size, left, right);
     }
 
     public Digest root() {
-        return top.hash();
+        return top.digest();
     }
 
     /** Returns the sibling hashes from a leaf up to the root, like {@link MerkleTree#path}. */
@@ -37,7 +42,7 @@ public final class MerklePathCalculator {
         for (Node node = top; node.leaves() > 1; ) {
             int split = node.left().leaves();
             boolean left = offset < split;
-            path.addFirst(left ? node.right().hash() : node.left().hash());
+            path.addFirst(left ? node.right().digest() : node.left().digest());
             offset = left ? offset : offset - split;
             node = left ? node.left() : node.right();
         }

@@ -54,8 +54,12 @@ public final class MerkleTree {
                 : node(sibling, rootFrom(leaf, index - split, size - split, rest));
     }
 
-    static Digest node(Digest left, Digest right) {
-        return Digest.of(NODE, left.bytes(), right.bytes());
+    private static Digest node(Digest left, Digest right) {
+        return Digest.ofBytes(node(left.bytes(), right.bytes()));
+    }
+
+    static byte[] node(byte[] left, byte[] right) {
+        return Sha256.of(NODE, left, right);
     }
 
     static int split(int size) {

@@ -353,11 +353,7 @@ public abstract class StoreContract extends StoredResourceContract {
                 CARD.value(),
                 id);
         new EntryTable(session)
-                .commit(
-                        CARD,
-                        change(change),
-                        List.of(new EntryVersion(
-                                change(change), place, Section.MEDICAL, "Device", id, Bytes.of(new byte[1]))));
+                .commit(CARD, change(change), List.of(new EntryTable.EntryKey(place, Section.MEDICAL, "Device", id)));
         return null;
     }
 

@@ -2,7 +2,6 @@ package health.countersign.fhirapi.plan;
 
 import static health.countersign.fhirapi.plan.BundleRequest.parseJson;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -39,6 +38,7 @@ import java.util.regex.Pattern;
 final class ResourceToEntryConverter {
     private static final Pattern CHANGE_ID = Pattern.compile("[0-9a-f]{64}");
     private static final String META = "meta";
+    private static final String REFERENCE = "reference";
     private static final String TAG = "tag";
     private static final Set<String> VERSION_FIELDS = Set.of("versionId", "lastUpdated");
 
@@ -92,16 +92,18 @@ final class ResourceToEntryConverter {
                     : resolved;
         });
         byte[] relative = edits.apply(body);
-        return new ReceivedResource(entry.type(), edits.isEmpty() ? tree : parseJson(relative), Bytes.of(relative));
+        return new ReceivedResource(entry.type(), tree, Bytes.of(relative));
     }
 
+    /** Rewrites the references in the tree, and records the same edits for the resource's bytes. */
     private static void rewriteReferences(JsonNode tree, JsonEditor edits, UnaryOperator<String> rewrite) {
         FoundReference.in(tree).forEach(found -> {
-            String pointer = found.pointer() + "/reference";
-            String text = tree.at(JsonPointer.compile(pointer)).asText();
+            ObjectNode holder = (ObjectNode) tree.at(found.pointer());
+            String text = holder.path(REFERENCE).asText();
             String other = rewrite.apply(text);
             if (!other.equals(text)) {
-                edits.replace(pointer, other);
+                edits.replace(found.pointer() + "/" + REFERENCE, other);
+                holder.put(REFERENCE, other);
             }
         });
     }

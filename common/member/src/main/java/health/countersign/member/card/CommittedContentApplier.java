@@ -11,7 +11,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
-import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.entry.EntryTable.EntryKey;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.SearchIndexEntry;
 import health.countersign.store.ledger.MissingContentTable;
@@ -51,7 +51,7 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
         if (header.erasure().isPresent() || self.isErased(session, header)) {
             return;
         }
-        List<EntryVersion> entries = keys(header)
+        List<EntryKey> entries = keys(header)
                 .map(keys -> commit(proposal, loadEntries(proposal), entry -> isCurrent.test(keys.touch(entry.name()))))
                 .orElse(List.of());
         if (entries.isEmpty() && header.audience().isPresent()) {
@@ -73,7 +73,7 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
         if (self.reads(header.section())
                 && header.erasure().isEmpty()
                 && !self.isErased(session, header)
-                && new EntryTable(session).of(change.id()).isEmpty()) {
+                && !new EntryTable(session).contains(change.id())) {
             if (header.audience().isPresent()) {
                 new WithheldChangeApplier(self, session).updateRequest(change);
             } else {
@@ -82,8 +82,8 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
         }
     }
 
-    private List<EntryVersion> loadEntries(Proposal proposal) {
-        List<EntryVersion> stored = new EntryTable(session).of(proposal.id());
+    private List<EntryKey> loadEntries(Proposal proposal) {
+        List<EntryKey> stored = new EntryTable(session).keys(proposal.id());
         if (!stored.isEmpty()) {
             return stored;
         }
@@ -98,7 +98,7 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
         } else if (result instanceof ContentDecryptionResult.Damaged) {
             proposals.setContentState(proposal.id(), ContentState.DAMAGED);
         }
-        return new EntryTable(session).of(proposal.id());
+        return new EntryTable(session).keys(proposal.id());
     }
 
     private Optional<SectionKeySet> keys(Header header) {
@@ -107,21 +107,22 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
                 .map(SectionKeyTable.SectionKeyRow::keys);
     }
 
-    private List<EntryVersion> commit(
-            Proposal proposal, List<EntryVersion> entries, Predicate<EntryVersion> isCurrent) {
+    private List<EntryKey> commit(Proposal proposal, List<EntryKey> entries, Predicate<EntryKey> isCurrent) {
         CardId card = proposal.header().card();
-        Optional<List<SearchIndexEntry>> prepared = self.searchIndexCache().take(proposal.id());
-        List<EntryVersion> current = entries.stream().filter(isCurrent).toList();
+        List<EntryKey> current = entries.stream().filter(isCurrent).toList();
         if (!current.isEmpty()) {
+            List<SearchIndexEntry> index =
+                    self.searchIndexCache().take(proposal.id()).orElseGet(() -> index(proposal));
             new EntryTable(session).commit(card, proposal.id(), current);
-            new FhirIdAndSearchIndex(session, self.id())
-                    .putAll(
-                            card,
-                            proposal.id(),
-                            current,
-                            entry -> prepared.map(all -> all.get(entry.position()))
-                                    .orElseGet(() -> SearchIndexEntry.of(card, entry)));
+            new FhirIdAndSearchIndex(session, self.id()).putAll(card, proposal.id(), current, index::get);
         }
         return entries;
+    }
+
+    private List<SearchIndexEntry> index(Proposal proposal) {
+        return new EntryTable(session)
+                .of(proposal.id()).stream()
+                        .map(entry -> SearchIndexEntry.of(proposal.header().card(), entry))
+                        .toList();
     }
 }

@@ -35,7 +35,7 @@ record WithheldChangeApplier(LocalMember self, SqlSession session) {
     void onConsentsChanged(CardId card) {
         new RestrictedChangeTable(session)
                 .of(card).stream()
-                        .filter(change -> new EntryTable(session).of(change).isEmpty())
+                        .filter(change -> !new EntryTable(session).contains(change))
                         .flatMap(change -> new CommittedChangeTable(session).find(change).stream())
                         .map(committed -> committed.evidence().proposal())
                         .filter(change -> !self.isErased(session, change.header()))

@@ -79,7 +79,7 @@ public record OwnCopyErasureService(LocalMember self, SqlSession session) {
         List<EndorsedChange> history = new CommittedChangeTable(session)
                 .ofCard(card).stream().map(CommittedChange::evidence).toList();
         List<EndorsedChange> held = history.stream()
-                .filter(change -> !new EntryTable(session).of(change.id()).isEmpty())
+                .filter(change -> new EntryTable(session).contains(change.id()))
                 .toList();
         RemainingCopyFinder finder =
                 new RemainingCopyFinder(self.epoch(), history, new AttachmentTable(session).changesWithFiles(card));

@@ -63,7 +63,7 @@ enum ReviewReadiness {
     private static boolean isAwaited(LocalMember self, SqlSession session, Summary need) {
         return !need.state().isFinal()
                 && self.reads(need.section())
-                && new EntryTable(session).of(need.change()).isEmpty()
+                && !new EntryTable(session).contains(need.change())
                 && (need.section() == Section.IDENTITY
                         || new ReviewResponseTable(session).own(need.change()).isEmpty());
     }

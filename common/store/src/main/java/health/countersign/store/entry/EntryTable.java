@@ -34,6 +34,17 @@ public record EntryTable(SqlSession session) {
     /** One version of an entry. */
     public record EntryVersion(ChangeId change, int position, Section section, String type, String id, Bytes body) {
         public String name() {
+            return key().name();
+        }
+
+        public EntryKey key() {
+            return new EntryKey(position, section, type, id);
+        }
+    }
+
+    /** Identifies an entry within a change. */
+    public record EntryKey(int position, Section section, String type, String id) {
+        public String name() {
             return type + "/" + id;
         }
     }
@@ -80,6 +91,22 @@ public record EntryTable(SqlSession session) {
                 change.hex());
     }
 
+    /** Works like {@link #of}, but does not read the entries' bodies. */
+    public List<EntryKey> keys(ChangeId change) {
+        return session.list(
+                "SELECT e.place, e.section, e.type, e.id FROM proposals p JOIN entries e ON e.ord = p.ord"
+                        + " WHERE p.change_id = ? ORDER BY e.place",
+                row -> new EntryKey(row.getInt(1), Section.of(row.getString(2)), row.getString(3), row.getString(4)),
+                change.hex());
+    }
+
+    /** Returns whether the entries of a change are stored. */
+    public boolean contains(ChangeId change) {
+        return session.exists(
+                "SELECT 1 FROM proposals p JOIN entries e ON e.ord = p.ord WHERE p.change_id = ? LIMIT 1",
+                change.hex());
+    }
+
     /** Returns the entry at a zero-based position of a change. */
     public Optional<EntryVersion> at(ChangeId change, int position) {
         return session.one(SELECT + " WHERE p.change_id = ? AND e.place = ?", EntryTable::row, change.hex(), position);
@@ -89,7 +116,7 @@ public record EntryTable(SqlSession session) {
      * Makes versions that one change wrote the current versions of their entries. The caller must also add them to the
      * {@link FhirIdAndSearchIndex}.
      */
-    public void commit(CardId card, ChangeId change, List<EntryVersion> entries) {
+    public void commit(CardId card, ChangeId change, List<EntryKey> entries) {
         long ord = ord(change);
         session.updateEach(
                 "INSERT INTO current_entries (card, type, id, section, ord, place, listed) VALUES (?, ?, ?, ?, ?, ?, ?)"

@@ -10,6 +10,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable.EntryKey;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
@@ -17,7 +18,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /**
  * Indexes the committed entries for FHIR clients and assigns each entry a FHIR id. The original ids, which the authors
@@ -64,15 +65,15 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
 
     /** Indexes an entry that has just become the current version. */
     public void put(CardId card, EntryVersion entry) {
-        putAll(card, entry.change(), List.of(entry), version -> SearchIndexEntry.of(card, version));
+        putAll(card, entry.change(), List.of(entry.key()), position -> SearchIndexEntry.of(card, entry));
     }
 
-    /** Indexes the entries of one change that have just become the current versions. */
-    public void putAll(
-            CardId card,
-            ChangeId change,
-            List<EntryVersion> entries,
-            Function<EntryVersion, SearchIndexEntry> indexer) {
+    /**
+     * Indexes the entries of one change that have just become the current versions.
+     *
+     * @param indexer returns the index data of the entry at a position of the change
+     */
+    public void putAll(CardId card, ChangeId change, List<EntryKey> entries, IntFunction<SearchIndexEntry> indexer) {
         Origin origin = session.one(
                         "SELECT p.ord, c.height, p.author FROM changes c JOIN proposals p ON p.change_id = c.change_id"
                                 + " WHERE c.change_id = ?",
@@ -85,8 +86,8 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
                 .orElseThrow();
         PatientSimilarityIndex matches = new PatientSimilarityIndex(session);
         List<Object[]> keys = new ArrayList<>();
-        for (EntryVersion entry : entries) {
-            SearchIndexEntry indexed = indexer.apply(entry);
+        for (EntryKey entry : entries) {
+            SearchIndexEntry indexed = indexer.apply(entry.position());
             patient(card, entry).map(CurrentResourceVersion::version).ifPresent(matches::remove);
             store(origin, entry, indexed);
             indexed.keys().forEach(key -> keys.add(new Object[] {key, origin.ord(), entry.position()}));
@@ -96,13 +97,13 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
     }
 
     /** Returns the currently indexed version of a Patient entry, or empty if the entry is not a Patient. */
-    private Optional<CurrentResourceVersion> patient(CardId card, EntryVersion entry) {
+    private Optional<CurrentResourceVersion> patient(CardId card, EntryKey entry) {
         return entry.type().equals(PatientIndex.TYPE)
                 ? new ResourceRepository(session).onCard(card, Optional.of(PatientIndex.TYPE), entry.id())
                 : Optional.empty();
     }
 
-    private void store(Origin origin, EntryVersion entry, SearchIndexEntry indexed) {
+    private void store(Origin origin, EntryKey entry, SearchIndexEntry indexed) {
         NameOwner preferred = preferredName(origin, entry, indexed);
         // Most entries are new and get their preferred id, which takes only this one statement.
         if (insert(INSERT + " ON CONFLICT DO NOTHING", origin, entry, preferred, indexed)) {
@@ -115,7 +116,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
         insert(INSERT, origin, entry, owner, indexed);
     }
 
-    private boolean insert(String sql, Origin origin, EntryVersion entry, NameOwner owner, SearchIndexEntry indexed) {
+    private boolean insert(String sql, Origin origin, EntryKey entry, NameOwner owner, SearchIndexEntry indexed) {
         int rows = session.update(
                 sql,
                 origin.ord(),
@@ -135,7 +136,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
      * original id if that is a UUID or if this organization wrote the entry. Any other id could collide with another
      * organization's ids, so the entry gets its global id instead.
      */
-    private static NameOwner preferredName(Origin origin, EntryVersion entry, SearchIndexEntry indexed) {
+    private static NameOwner preferredName(Origin origin, EntryKey entry, SearchIndexEntry indexed) {
         String name = origin.own() || FhirReference.isUuid(entry.id()) ? entry.id() : indexed.globalId();
         return new NameOwner(name, origin.card(), entry.id(), origin.height());
     }

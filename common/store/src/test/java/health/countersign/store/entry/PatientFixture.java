@@ -75,7 +75,7 @@ record PatientFixture(SqlSession session) {
         EntryTable entries = new EntryTable(session);
         entries.add(change, card, Section.IDENTITY, List.of(entry), List.of(entry.body()));
         EntryTable.EntryVersion entryVersion = entries.of(change).get(0);
-        entries.commit(card, entryVersion.change(), List.of(entryVersion));
+        entries.commit(card, entryVersion.change(), List.of(entryVersion.key()));
         new FhirIdAndSearchIndex(session, SELF).put(card, entryVersion);
     }
 }

@@ -54,7 +54,7 @@ public abstract class PatientIndexContract extends AuditLogContract {
                     .commit(
                             CARD,
                             change(1),
-                            new EntryTable(session).of(change(1)).subList(0, 1));
+                            new EntryTable(session).keys(change(1)).subList(0, 1));
             new ProposalTable(session).committed(change(1));
             addPatient(session, 2, CARD, "p1", "{'value':'right'}");
         });
@@ -68,7 +68,7 @@ public abstract class PatientIndexContract extends AuditLogContract {
                     .commit(
                             CARD,
                             change(2),
-                            new EntryTable(session).of(change(2)).subList(0, 1));
+                            new EntryTable(session).keys(change(2)).subList(0, 1));
             new ProposalTable(session).committed(change(2));
             addPatient(session, 3, CARD, "p1", "{'value':'refused'}");
             return session.update("UPDATE proposals SET state = 'rejected' WHERE ord = 3");

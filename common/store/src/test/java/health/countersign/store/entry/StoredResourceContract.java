@@ -56,7 +56,7 @@ public abstract class StoredResourceContract extends MatchIndexContract {
             new EntryTable(session).add(change(number), card, Section.MEDICAL, List.of(entry), List.of(entry.body()));
             EntryTable.EntryVersion entryVersion =
                     new EntryTable(session).of(change(number)).get(0);
-            new EntryTable(session).commit(card, entryVersion.change(), List.of(entryVersion));
+            new EntryTable(session).commit(card, entryVersion.change(), List.of(entryVersion.key()));
             return entryVersion;
         }
 
