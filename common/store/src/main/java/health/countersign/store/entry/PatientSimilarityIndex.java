@@ -89,8 +89,8 @@ public record PatientSimilarityIndex(SqlSession session) {
     }
 
     private static Optional<Hit> hit(NormalizedPatientProfile wanted, ResultSet row) throws SQLException {
-        Optional<PatientSimilarity> match =
-                PatientSimilarityScorer.match(wanted, FhirIdAndSearchIndex.read(StoredBodyCodec.decode(row.getBytes("body"))));
+        Optional<PatientSimilarity> match = PatientSimilarityScorer.match(
+                wanted, FhirIdAndSearchIndex.read(StoredBodyCodec.decode(row.getBytes("body"))));
         return match.isEmpty() ? Optional.empty() : Optional.of(new Hit(CurrentResourceVersion.row(row), match.get()));
     }
 
