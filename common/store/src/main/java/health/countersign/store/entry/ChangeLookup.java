@@ -4,6 +4,7 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.Optional;

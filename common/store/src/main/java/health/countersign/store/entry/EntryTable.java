@@ -8,6 +8,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.store.content.Content;
+import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ProposalState;
 import java.sql.ResultSet;

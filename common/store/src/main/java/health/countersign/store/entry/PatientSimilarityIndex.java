@@ -6,6 +6,7 @@ import health.countersign.fhir.identity.NormalizedPatientProfile;
 import health.countersign.fhir.identity.PatientBlockingKeyBuilder;
 import health.countersign.fhir.identity.PatientSimilarity;
 import health.countersign.fhir.identity.PatientSimilarityScorer;
+import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import java.nio.charset.StandardCharsets;

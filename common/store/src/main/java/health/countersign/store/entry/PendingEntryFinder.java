@@ -4,6 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.search.IndexedSearchValues;
+import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import java.sql.ResultSet;

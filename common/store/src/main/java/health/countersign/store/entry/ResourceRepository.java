@@ -10,6 +10,7 @@ import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.ledger.EpochTable;

@@ -1,11 +1,10 @@
-package health.countersign.store.entry;
+package health.countersign.store.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
-import health.countersign.store.content.Content;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

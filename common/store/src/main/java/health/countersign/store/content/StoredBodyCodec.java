@@ -1,4 +1,4 @@
-package health.countersign.store.entry;
+package health.countersign.store.content;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
@@ -6,7 +6,6 @@ import com.github.luben.zstd.ZstdDictCompress;
 import com.github.luben.zstd.ZstdDictDecompress;
 import com.github.luben.zstd.util.Native;
 import health.countersign.domain.Bytes;
-import health.countersign.store.content.Content;
 import health.countersign.store.engine.StoreException;
 import java.io.IOException;
 import java.io.InputStream;
