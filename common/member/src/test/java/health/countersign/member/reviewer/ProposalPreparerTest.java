@@ -97,6 +97,7 @@ class ProposalPreparerTest extends InMemoryConsortiumTestBase {
 
     @Test
     void contentThatIsErasedBeforeItsReviewIsNotStored() {
+        consortium.write(AUTHOR, change(card, observation("first", "final")));
         PreparedProposal prepared = prepare(READER, List.of(signLarge("a"))).get(0);
         MemberNode author = consortium.member(AUTHOR);
         ProposalSubmitted erasure =
