@@ -2,6 +2,7 @@ package health.countersign.member.reviewer;
 
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
 import health.countersign.domain.Wrap;
@@ -19,6 +20,10 @@ import java.util.Optional;
  */
 record PreparedProposal(
         ProposalSubmitted submitted, Instant appended, Map<Wrap, Bytes> keys, Optional<Opened> content) {
+    ChangeId id() {
+        return submitted.proposal().id();
+    }
+
     Header header() {
         return submitted.proposal().header();
     }

@@ -2,6 +2,7 @@ package health.countersign.member.reviewer;
 
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
@@ -16,6 +17,7 @@ import health.countersign.platform.log.DecodedKafkaRecord;
 import health.countersign.platform.log.PoisonException;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.SectionKeyTable;
+import health.countersign.store.proposal.ProposalTable;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Does the part of a review that does not depend on the state of the card: it verifies signatures, decrypts keys, and
@@ -46,7 +50,24 @@ record ProposalPreparer(LocalMember self, StoreExecutor store) {
             List<DecodedKafkaRecord> slice = records.subList(from, Math.min(from + RECORDS_PER_TASK, records.size()));
             tasks.add(store.compute(() -> authenticate(lane, slice)));
         }
-        return concatenate(tasks).compose(proposals -> findKeys(proposals).compose(keys -> decrypt(proposals, keys)));
+        return concatenate(tasks)
+                .compose(proposals -> findNew(proposals)
+                        .compose(wanted ->
+                                findKeys(proposals, wanted).compose(keys -> decrypt(proposals, wanted, keys))));
+    }
+
+    /** Returns the changes to decrypt. Kafka can deliver a proposal again, and the review then needs no content. */
+    private Future<Set<ChangeId>> findNew(List<PreparedProposal> proposals) {
+        List<ChangeId> large = proposals.stream()
+                .filter(proposal -> decryptsInAdvance(proposal.header()))
+                .map(PreparedProposal::id)
+                .toList();
+        return large.isEmpty()
+                ? Future.succeededFuture(Set.of())
+                : store.readCommitted(session -> large.stream()
+                        .filter(change ->
+                                new ProposalTable(session).state(change).isEmpty())
+                        .collect(Collectors.toSet()));
     }
 
     /** Returns whether a change is large enough that this organization decrypts it in advance. */
@@ -102,13 +123,13 @@ record ProposalPreparer(LocalMember self, StoreExecutor store) {
     }
 
     /** Returns the section keys that the proposals carry, and the stored keys that large changes need in addition. */
-    private Future<Map<KeyId, SectionKeySet>> findKeys(List<PreparedProposal> proposals) {
+    private Future<Map<KeyId, SectionKeySet>> findKeys(List<PreparedProposal> proposals, Set<ChangeId> wanted) {
         Map<KeyId, SectionKeySet> keys = new HashMap<>();
         proposals.forEach(proposal -> proposal.sectionKeys().ifPresent(set -> keys.put(set.sectionKeyId(), set)));
         List<Header> others = proposals.stream()
+                .filter(proposal -> wanted.contains(proposal.id()))
                 .map(PreparedProposal::header)
-                .filter(header -> decryptsInAdvance(header)
-                        && !keys.containsKey(header.content().key()))
+                .filter(header -> !keys.containsKey(header.content().key()))
                 .toList();
         return others.isEmpty()
                 ? Future.succeededFuture(keys)
@@ -122,12 +143,13 @@ record ProposalPreparer(LocalMember self, StoreExecutor store) {
                 .ifPresent(row -> keys.put(header.content().key(), row.keys()));
     }
 
-    private Future<List<PreparedProposal>> decrypt(List<PreparedProposal> proposals, Map<KeyId, SectionKeySet> known) {
+    private Future<List<PreparedProposal>> decrypt(
+            List<PreparedProposal> proposals, Set<ChangeId> wanted, Map<KeyId, SectionKeySet> known) {
         List<Future<List<PreparedProposal>>> tasks = new ArrayList<>();
         int decrypted = 0;
         for (PreparedProposal proposal : proposals) {
             SectionKeySet keys = known.get(proposal.header().content().key());
-            if (keys != null && decrypted < MAX_DECRYPTED && decryptsInAdvance(proposal.header())) {
+            if (keys != null && decrypted < MAX_DECRYPTED && wanted.contains(proposal.id())) {
                 decrypted++;
                 tasks.add(store.compute(() -> List.of(decrypt(proposal, keys))));
             } else {

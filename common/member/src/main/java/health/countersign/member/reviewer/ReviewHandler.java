@@ -167,7 +167,7 @@ public record ReviewHandler(
     }
 
     private void indexIfApproved(PreparedProposal proposal, List<ReviewResponse> responses) {
-        ChangeId change = proposal.submitted().proposal().id();
+        ChangeId change = proposal.id();
         proposal.content()
                 .filter(content -> responses.stream()
                         .anyMatch(response -> response instanceof ReviewResponse.Approval

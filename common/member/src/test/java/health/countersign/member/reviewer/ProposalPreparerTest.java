@@ -72,6 +72,18 @@ class ProposalPreparerTest extends InMemoryConsortiumTestBase {
     }
 
     @Test
+    void doesNotDecryptAProposalThatIsDeliveredAgain() {
+        List<ProposalSubmitted> change = List.of(signLarge("a"));
+        ReviewResponse first = review(prepare(READER, change).get(0));
+        consortium.member(READER).database().makeVisible().join();
+
+        PreparedProposal again = prepare(READER, change).get(0);
+
+        assertThat(again.content()).isEmpty();
+        assertThat(review(again)).isEqualTo(first);
+    }
+
+    @Test
     void limitsTheDecryptedContentInMemoryAndStillReviewsEveryChange() {
         List<PreparedProposal> prepared = prepare(
                 READER, IntStream.range(0, 6).mapToObj(i -> signLarge(i + "-")).toList());
