@@ -132,9 +132,9 @@ public record PatientSimilarityIndex(SqlSession session) {
      * Indexes the next batch of Patients that an earlier release stored without indexing them.
      *
      * <p>After the last batch, this method also removes stale index rows. Such rows arise during a rolling upgrade,
-     * when a replica on the old release replaces or erases a Patient without updating the index. A replacement
-     * leaves an unindexed Patient. If there is none, only erased cards are checked, so a normal start does not read the
-     * whole index.
+     * when a replica on the old release replaces or erases a Patient without updating the index. Such a
+     * replacement always adds an unindexed Patient. If all Patients are indexed, the method therefore checks only
+     * erased cards, so that a normal startup does not read the whole index.
      *
      * @return whether there may be more Patients to index
      */
