@@ -31,7 +31,7 @@ public final class StoreExecutor {
 
     /** Runs a computation on a worker thread, in parallel with other work. */
     public <T> Future<T> compute(Callable<T> work) {
-        return workers.executeBlocking(work, false);
+        return inListenerOrder(workers.executeBlocking(work, false));
     }
 
     /** Reads the store on a worker thread. */
@@ -39,7 +39,7 @@ public final class StoreExecutor {
         CompletableFuture<Void> visible = database.makeVisible();
         return visible.isDone()
                 ? compute(() -> database.read(work))
-                : Future.fromCompletionStage(visible, context).compose(v -> readCommitted(work));
+                : onContext(visible).compose(v -> readCommitted(work));
     }
 
     /** Runs a read-only task against the store on a worker thread. The task returns no result. */
@@ -57,7 +57,7 @@ public final class StoreExecutor {
 
     /** Writes to the store. The future succeeds when the write is durable. */
     public <T> Future<T> write(Function<SqlSession, T> work) {
-        return Future.fromCompletionStage(database.write(work), context);
+        return onContext(database.write(work));
     }
 
     /** Writes to the store without returning a result. The future succeeds when the write is durable. */
@@ -70,7 +70,7 @@ public final class StoreExecutor {
      * longer.
      */
     public <T> Future<T> writeDeferred(Function<SqlSession, T> work) {
-        return Future.fromCompletionStage(database.writeInBackground(work), context);
+        return onContext(database.writeInBackground(work));
     }
 
     public Future<Void> updateDeferred(Consumer<SqlSession> work) {
@@ -79,7 +79,7 @@ public final class StoreExecutor {
 
     /** Returns a future that succeeds when the store's files contain no trace of deleted data. */
     public Future<Void> scrub() {
-        return Future.fromCompletionStage(database.scrub(), context);
+        return onContext(database.scrub());
     }
 
     /** Returns a future that succeeds after the given delay. */
@@ -90,6 +90,19 @@ public final class StoreExecutor {
     /** Runs a task on the organization's event loop. */
     public void run(Runnable work) {
         context.runOnContext(v -> work.run());
+    }
+
+    private <T> Future<T> onContext(CompletableFuture<T> result) {
+        return inListenerOrder(Future.fromCompletionStage(result, context));
+    }
+
+    /**
+     * Returns a future that the event loop completes, so that its listeners run in the order in which they were added.
+     * If another thread completes a future between two calls, as in {@code future.onSuccess(a).map(b)}, Vert.x queues
+     * {@code a} and runs {@code b} at once.
+     */
+    private static <T> Future<T> inListenerOrder(Future<T> completedElsewhere) {
+        return completedElsewhere.map(result -> result);
     }
 
     private static Function<SqlSession, Void> withoutResult(Consumer<SqlSession> work) {
