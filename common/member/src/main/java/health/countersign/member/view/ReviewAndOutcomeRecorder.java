@@ -7,6 +7,7 @@ import health.countersign.domain.Event.ApprovalRefused;
 import health.countersign.domain.Event.ProposalEndorsed;
 import health.countersign.domain.Event.ProposalExpired;
 import health.countersign.domain.Event.ProposalRejected;
+import health.countersign.domain.Rejection;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Stores other organizations' approvals and refusals, and the validator's decisions on proposals, as they arrive from
@@ -36,6 +38,9 @@ public record ReviewAndOutcomeRecorder(
         Resubmitter resubmitter,
         Submitter submitter,
         LedgerCatchUpTrigger ledger) {
+
+    private static final long REFUSAL_CHECK_MILLIS = 25;
+    private static final int MAX_REFUSAL_CHECKS = 80;
     /**
      * The result of storing the validator's decisions.
      *
@@ -90,7 +95,35 @@ public record ReviewAndOutcomeRecorder(
         boolean overtaken = events.stream()
                 .anyMatch(event -> event instanceof ProposalRejected rejected
                         && ResubmittableProposalDetector.reportsLedgerChange(rejected.rejection()));
-        return overtaken ? ledger.catchUp(poll.lane()).compose(v -> apply(events)) : apply(events);
+        return (overtaken ? ledger.catchUp(poll.lane()) : Future.<Void>succeededFuture())
+                .compose(v -> awaitRefusals(events, MAX_REFUSAL_CHECKS))
+                .compose(v -> apply(events));
+    }
+
+    /**
+     * Waits until the refusals that caused the rejections are stored, so that a rejection is reported with its reasons.
+     * Refusals are on another topic and can arrive later. The wait is limited, because Kafka may have lost them.
+     */
+    private Future<Void> awaitRefusals(List<Event> events, int checksLeft) {
+        List<ProposalRejected> refused = events.stream()
+                .flatMap(event -> event instanceof ProposalRejected rejected ? Stream.of(rejected) : Stream.empty())
+                .filter(rejected -> rejected.rejection() instanceof Rejection.Refused)
+                .toList();
+        if (refused.isEmpty() || checksLeft == 0) {
+            return Future.succeededFuture();
+        }
+        return store.read(session -> refused.stream().allMatch(rejected -> hasRefusals(session, rejected)))
+                .compose(stored -> stored
+                        ? Future.succeededFuture()
+                        : store.delay(REFUSAL_CHECK_MILLIS).compose(v -> awaitRefusals(events, checksLeft - 1)));
+    }
+
+    private static boolean hasRefusals(SqlSession session, ProposalRejected rejected) {
+        return new ReviewResponseTable(session)
+                .of(rejected.subject().change()).stream()
+                        .map(ReviewResponse::organization)
+                        .toList()
+                        .containsAll(((Rejection.Refused) rejected.rejection()).refusing());
     }
 
     private Future<Void> apply(List<Event> events) {
