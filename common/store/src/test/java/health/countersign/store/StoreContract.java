@@ -84,6 +84,20 @@ public abstract class StoreContract extends StoredResourceContract {
     }
 
     @Test
+    void listInReturnsEachRowOnceForListsOfAnyLength() throws Exception {
+        List<String> all = IntStream.range(0, 131).mapToObj(i -> "n" + i).toList();
+        write(session -> all.stream().mapToInt(name -> put(session, name)).sum());
+
+        for (int length : List.of(0, 1, 3, 64, 65, 131)) {
+            List<String> wanted = all.subList(0, length);
+            List<String> found = database.read(session -> session.listIn(
+                    "SELECT name FROM meta WHERE name <> ? AND name IN (%s)", row -> row.getString(1), wanted, "x"));
+
+            assertThat(found).containsExactlyInAnyOrderElementsOf(wanted);
+        }
+    }
+
+    @Test
     void singleFailedWriteLeavesNoData() throws Exception {
         CompletableFuture<Integer> broken = database.write(session -> {
             put(session, "n1");

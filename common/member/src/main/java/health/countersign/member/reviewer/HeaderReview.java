@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -54,11 +55,7 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
         checkCard(header).ifPresent(reason -> findings.add(reason.finding()));
         checkRequirements(header).ifPresent(reason -> findings.add(reason.finding()));
         checkRestrictions(header, now).ifPresent(reason -> findings.add(reason.finding()));
-        header.touches().stream()
-                .map(touch -> checkBase(header.card(), touch))
-                .flatMap(Optional::stream)
-                .findFirst()
-                .ifPresent(reason -> findings.add(reason.finding()));
+        checkBases(header).ifPresent(reason -> findings.add(reason.finding()));
         return findings;
     }
 
@@ -227,17 +224,22 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
                         : MandatoryRefusalReason.UNKNOWN_REQUIREMENT);
     }
 
-    private Optional<MandatoryRefusalReason> checkBase(CardId card, Touch touch) {
-        TouchVersionTable touches = new TouchVersionTable(session);
-        Optional<ChangeId> current = touches.current(card, touch.key());
-        if (current.equals(touch.base())) {
-            return Optional.empty();
-        }
+    private Optional<MandatoryRefusalReason> checkBases(Header header) {
+        List<TouchKey> keys = header.touches().stream().map(Touch::key).toList();
+        Map<TouchKey, ChangeId> current = new TouchVersionTable(session).current(header.card(), keys);
+        return header.touches().stream()
+                .filter(touch -> !touch.base().equals(Optional.ofNullable(current.get(touch.key()))))
+                .flatMap(touch -> checkOtherBase(header.card(), touch).stream())
+                .findFirst();
+    }
+
+    /** Checks a base that is not the committed version of its item. It is valid only if it is a pending version. */
+    private Optional<MandatoryRefusalReason> checkOtherBase(CardId card, Touch touch) {
         if (touch.base().isEmpty()) {
             return Optional.of(MandatoryRefusalReason.STALE_BASE);
         }
         ChangeId base = touch.base().get();
-        if (touches.isPending(card, touch.key(), base)) {
+        if (new TouchVersionTable(session).isPending(card, touch.key(), base)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -41,7 +41,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Resolves the dependencies of a submission. These are the existing versions that the submission replaces, and the
@@ -205,19 +207,19 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
      * version if another organization wrote the entry's latest version.
      */
     List<Touch> touches(SectionKeySet keys, Set<String> facts, List<Touch> structural) {
-        requireSeen(keys);
+        List<String> names = Stream.concat(submission.entries().stream().map(Content.Entry::name), facts.stream())
+                .toList();
+        List<TouchKey> touchKeys = names.stream().map(keys::touch).toList();
+        Map<TouchKey, ChangeId> latest = new TouchVersionTable(session)
+                .latest(submission.card(), touchKeys.stream().distinct().toList());
+        IntFunction<Optional<ChangeId>> latestAt = index -> Optional.ofNullable(latest.get(touchKeys.get(index)));
+        requireSeen(latestAt);
         List<Touch> touches = new ArrayList<>(structural);
-        submission.entries().forEach(entry -> touches.add(touch(keys.touch(entry.name()), entry.name())));
-        facts.forEach(fact -> touches.add(touch(keys.touch(fact), fact)));
+        for (int i = 0; i < names.size(); i++) {
+            touches.add(new Touch(touchKeys.get(i), submission.bases().getOrDefault(names.get(i), latestAt.apply(i))));
+        }
         touches.sort(Comparator.comparing(Touch::key));
         return touches;
-    }
-
-    private Touch touch(TouchKey key, String name) {
-        Optional<ChangeId> pinned = submission.bases().get(name);
-        return pinned == null
-                ? new Touch(key, new TouchVersionTable(session).latest(submission.card(), key))
-                : new Touch(key, pinned);
     }
 
     /** The current version of an entry on the card. */
@@ -231,13 +233,15 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
      * Prevents a change from accidentally overwriting another organization's entry. This could happen because two
      * hospitals can independently assign the same id to different entries. To overwrite such an entry on purpose, a
      * submission must list the entry's current version in its {@code bases} field.
+     *
+     * @param latest returns the latest version of the entry at an index of the submission
      */
-    private void requireSeen(SectionKeySet keys) {
+    private void requireSeen(IntFunction<Optional<ChangeId>> latest) {
         List<Version> unseen = IntStream.range(0, submission.entries().size())
                 .filter(index -> !submission
                         .bases()
                         .containsKey(submission.entries().get(index).name()))
-                .mapToObj(index -> current(index, keys))
+                .mapToObj(index -> latest.apply(index).map(change -> version(index, change)))
                 .flatMap(Optional::stream)
                 .filter(version -> !version.author().equals(self.id()))
                 .toList();
@@ -246,11 +250,8 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
         }
     }
 
-    private Optional<Version> current(int index, SectionKeySet keys) {
-        String name = submission.entries().get(index).name();
-        return new TouchVersionTable(session)
-                .latest(submission.card(), keys.touch(name))
-                .map(change -> new Version(index, name, change, authorOf(change)));
+    private Version version(int index, ChangeId change) {
+        return new Version(index, submission.entries().get(index).name(), change, authorOf(change));
     }
 
     /**

@@ -6,6 +6,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ public final class SqlSession implements AutoCloseable {
     private final Connection connection;
     private static final String ROLLBACK = "ROLLBACK";
     private static final int MAX_CACHED_ROWS = 20_000;
+    private static final int MAX_IN_LIST = 64;
 
     private final PendingWrites pendingWrites;
     private final Map<List<Object>, Object> rowCache = BoundedMap.lru(MAX_CACHED_ROWS);
@@ -68,6 +71,27 @@ public final class SqlSession implements AutoCloseable {
         } catch (SQLException e) {
             throw handleFailure(sql, e);
         }
+    }
+
+    /**
+     * Runs a query for many values with few statements, and returns the rows of all of them. The rows of any one value
+     * are in the order of the query.
+     *
+     * @param sql a query with {@code %s} in place of an {@code IN} list, which must follow all other placeholders
+     * @param values the distinct values of that list
+     */
+    public <T> List<T> listIn(String sql, RowMapper<T> row, List<?> values, Object... arguments) {
+        List<T> rows = new ArrayList<>();
+        for (int from = 0; from < values.size(); from += MAX_IN_LIST) {
+            List<?> chunk = values.subList(from, Math.min(from + MAX_IN_LIST, values.size()));
+            // Repeat a value until the length is a power of two, so that only a few statements must be prepared.
+            int length = Integer.highestOneBit(2 * chunk.size() - 1);
+            List<Object> all = new ArrayList<>(Arrays.asList(arguments));
+            all.addAll(chunk);
+            all.addAll(Collections.nCopies(length - chunk.size(), chunk.get(0)));
+            rows.addAll(list(sql.replace("%s", "?" + ", ?".repeat(length - 1)), row, all.toArray()));
+        }
+        return rows;
     }
 
     /** Returns all rows as a map. The keys must be unique. */

@@ -5,17 +5,20 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.TouchKey;
 import health.countersign.store.engine.SqlSession;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Tracks the versions of the items that changes modify, such as entries. Each item is identified by its {@link
  * TouchKey}. The table stores the item's latest committed change and its pending proposals.
  */
 public record TouchVersionTable(SqlSession session) {
-    private record Pending(ChangeId change, String base) {}
+    private record Pending(TouchKey key, ChangeId change, String base) {}
 
     /** Returns the latest committed change that modified the item, such as an entry, that this key identifies. */
     public Optional<ChangeId> current(CardId card, TouchKey key) {
@@ -24,6 +27,18 @@ public record TouchVersionTable(SqlSession session) {
                 row -> new ChangeId(row.getString(1)),
                 card.value(),
                 key.hex());
+    }
+
+    /** Works like {@link #current(CardId, TouchKey)} for many distinct keys. Keys without a version are omitted. */
+    public Map<TouchKey, ChangeId> current(CardId card, List<TouchKey> keys) {
+        return session
+                .listIn(
+                        "SELECT touch, change_id FROM current_touches WHERE card = ? AND touch IN (%s)",
+                        row -> Map.entry(new TouchKey(row.getString(1)), new ChangeId(row.getString(2))),
+                        hex(keys),
+                        card.value())
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** Returns whether any committed change has modified the item, such as an entry, that this key identifies. */
@@ -46,22 +61,39 @@ public record TouchVersionTable(SqlSession session) {
 
     /** Works like {@link #latest(CardId, TouchKey)}, but considers only the pending proposals that match the filter. */
     public Optional<ChangeId> latest(CardId card, TouchKey key, Predicate<ChangeId> filter) {
-        Optional<ChangeId> latest = current(card, key);
-        List<Pending> pending = session
-                .list(
-                        "SELECT change_id, base FROM pending_touches WHERE card = ? AND touch = ? ORDER BY ord",
-                        row -> new Pending(new ChangeId(row.getString(1)), row.getString(2)),
-                        card.value(),
-                        key.hex())
+        return Optional.ofNullable(latest(card, List.of(key), filter).get(key));
+    }
+
+    /** Works like {@link #latest(CardId, TouchKey)} for many distinct keys. Keys without a version are omitted. */
+    public Map<TouchKey, ChangeId> latest(CardId card, List<TouchKey> keys) {
+        return latest(card, keys, any -> true);
+    }
+
+    private Map<TouchKey, ChangeId> latest(CardId card, List<TouchKey> keys, Predicate<ChangeId> filter) {
+        Map<TouchKey, ChangeId> latest = new HashMap<>(current(card, keys));
+        Map<TouchKey, List<Pending>> pending = session
+                .listIn(
+                        "SELECT touch, change_id, base FROM pending_touches WHERE card = ? AND touch IN (%s)"
+                                + " ORDER BY ord",
+                        row -> new Pending(
+                                new TouchKey(row.getString(1)), new ChangeId(row.getString(2)), row.getString(3)),
+                        hex(keys),
+                        card.value())
                 .stream()
                 .filter(each -> filter.test(each.change()))
-                .toList();
-        for (Optional<ChangeId> next = successor(latest, pending);
-                next.isPresent();
-                next = successor(latest, pending)) {
-            latest = next;
-        }
+                .collect(Collectors.groupingBy(Pending::key));
+        pending.forEach((key, proposals) -> {
+            for (Optional<ChangeId> next = successor(Optional.ofNullable(latest.get(key)), proposals);
+                    next.isPresent();
+                    next = successor(next, proposals)) {
+                latest.put(key, next.get());
+            }
+        });
         return latest;
+    }
+
+    private static List<String> hex(List<TouchKey> keys) {
+        return keys.stream().map(TouchKey::hex).toList();
     }
 
     /** Returns whether the given change is undecided and modifies the item with this key. */
