@@ -18,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
+import org.sqlite.SQLiteOpenMode;
 
 /**
  * A store in a SQLite file in write-ahead log (WAL) mode, with the access audit log in a second file. The sessions and
@@ -197,6 +198,8 @@ public final class SqliteEngine implements DatabaseDialect {
         config.setPragma(SQLiteConfig.Pragma.TEMP_STORE, "memory");
         // Generated keys are never used, and fetching them costs an extra statement for each write.
         config.setGetGeneratedKeys(false);
+        // Only one thread at a time uses a connection, so SQLite need not lock it for each call.
+        config.setOpenMode(SQLiteOpenMode.NOMUTEX);
         SQLiteDataSource source = new SQLiteDataSource(config);
         source.setUrl("jdbc:sqlite:" + file);
         return source;

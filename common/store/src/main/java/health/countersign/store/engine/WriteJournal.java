@@ -1,9 +1,7 @@
 package health.countersign.store.engine;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.apache.commons.io.function.Uncheck;
@@ -148,41 +147,56 @@ final class WriteJournal implements AutoCloseable {
         return (int) checksum.getValue();
     }
 
-    private static byte[] encode(List<Write> writes) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES);
-        DataOutputStream out = new DataOutputStream(bytes);
-        out.writeInt(writes.size());
-        for (Write write : writes) {
-            putBytes(out, write.sql().getBytes(StandardCharsets.UTF_8));
-            out.writeByte(write.arguments().size());
-            for (Object argument : write.arguments()) {
-                put(out, argument);
+    private static byte[] encode(List<Write> writes) {
+        Encoder out = new Encoder();
+        out.reserve(Integer.BYTES).putInt(writes.size());
+        writes.forEach(out::add);
+        return Arrays.copyOf(out.buffer.array(), out.buffer.position());
+    }
+
+    /** A growing buffer. It is several times faster than a {@code DataOutputStream}, which locks for each byte. */
+    private static final class Encoder {
+
+        private ByteBuffer buffer = ByteBuffer.allocate(INITIAL_BUFFER_BYTES);
+
+        void add(Write write) {
+            putBytes(write.sql().getBytes(StandardCharsets.UTF_8));
+            putByte(write.arguments().size());
+            write.arguments().forEach(this::put);
+        }
+
+        private void put(Object argument) {
+            if (argument == null) {
+                putByte(NULL);
+            } else if (argument instanceof Integer || argument instanceof Long) {
+                putByte(NUMBER);
+                reserve(Long.BYTES).putLong(((Number) argument).longValue());
+            } else if (argument instanceof String text) {
+                putByte(TEXT);
+                putBytes(text.getBytes(StandardCharsets.UTF_8));
+            } else if (argument instanceof byte[] array) {
+                putByte(BYTES);
+                putBytes(array);
+            } else {
+                throw new IllegalArgumentException(
+                        "unsupported argument type for the write journal: " + argument.getClass());
             }
         }
-        return bytes.toByteArray();
-    }
 
-    private static void put(DataOutputStream out, Object argument) throws IOException {
-        if (argument == null) {
-            out.writeByte(NULL);
-        } else if (argument instanceof Integer || argument instanceof Long) {
-            out.writeByte(NUMBER);
-            out.writeLong(((Number) argument).longValue());
-        } else if (argument instanceof String text) {
-            out.writeByte(TEXT);
-            putBytes(out, text.getBytes(StandardCharsets.UTF_8));
-        } else if (argument instanceof byte[] array) {
-            out.writeByte(BYTES);
-            putBytes(out, array);
-        } else {
-            throw new IllegalArgumentException(
-                    "unsupported argument type for the write journal: " + argument.getClass());
+        private void putByte(int value) {
+            reserve(1).put((byte) value);
         }
-    }
 
-    private static void putBytes(DataOutputStream out, byte[] array) throws IOException {
-        out.writeInt(array.length);
-        out.write(array);
+        private void putBytes(byte[] array) {
+            reserve(Integer.BYTES + array.length).putInt(array.length).put(array);
+        }
+
+        ByteBuffer reserve(int bytes) {
+            if (buffer.remaining() < bytes) {
+                buffer = ByteBuffer.allocate(2 * buffer.capacity() + bytes).put(buffer.flip());
+            }
+            return buffer;
+        }
     }
 
     private static List<Write> decode(byte[] group) throws IOException {
