@@ -9,7 +9,7 @@ import java.util.List;
  * as one list, which must fit into one Kafka changelog record. Each further id is stored as a separate entry. Earlier
  * releases can read only the list, not the separate entries.
  */
-record ChangeIdMultimap(LaneStateKeyValueStore table) {
+final class ChangeIdMultimap {
     /**
      * The maximum number of change ids that are stored as one list under a key. A full list takes 670 KB, which is well
      * below the 1.4 MB limit for a Kafka record.
@@ -18,6 +18,16 @@ record ChangeIdMultimap(LaneStateKeyValueStore table) {
 
     private static final String OVERFLOW = "more|";
     private static final String COUNT = "count|";
+
+    private final LaneStateKeyValueStore table;
+
+    /** The number of separately stored ids for each key that has any. Almost always empty. */
+    private final WriteThroughTableCache overflowCounts;
+
+    ChangeIdMultimap(LaneStateKeyValueStore table) {
+        this.table = table;
+        this.overflowCounts = new WriteThroughTableCache(table, COUNT);
+    }
 
     /**
      * Returns the change ids under this key in insertion order. The order is unspecified once the key has had more than
@@ -85,14 +95,17 @@ record ChangeIdMultimap(LaneStateKeyValueStore table) {
      * avoids the scan.
      */
     private long overflowCount(String key) {
-        return table.get(COUNT + key).map(count -> ((Number) count).longValue()).orElse(0L);
+        return overflowCounts
+                .get(key)
+                .map(count -> ((Number) count).longValue())
+                .orElse(0L);
     }
 
     private void setOverflowCount(String key, long overflow) {
         if (overflow == 0) {
-            table.remove(COUNT + key);
+            overflowCounts.remove(key);
         } else {
-            table.put(COUNT + key, overflow);
+            overflowCounts.put(key, overflow);
         }
     }
 }

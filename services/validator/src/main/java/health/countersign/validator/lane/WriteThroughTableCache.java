@@ -2,6 +2,7 @@ package health.countersign.validator.lane;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** A write-through cache of the table entries under one prefix, for a small number of frequently read entries. */
@@ -19,6 +20,10 @@ final class WriteThroughTableCache {
     void put(String name, Object tree) {
         table.put(prefix + name, tree);
         entries.put(prefix + name, table.get(prefix + name).orElseThrow());
+    }
+
+    Optional<Object> get(String name) {
+        return Optional.ofNullable(entries.get(prefix + name));
     }
 
     boolean has(String name) {

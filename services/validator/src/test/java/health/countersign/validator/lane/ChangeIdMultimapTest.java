@@ -28,6 +28,14 @@ class ChangeIdMultimapTest {
     }
 
     @Test
+    void findsOverflowAfterRestart() {
+        table.put(KEY, hexes(0, ChangeIdMultimap.MAX_LISTED));
+        lists.add(KEY, id(-1));
+
+        assertThat(new ChangeIdMultimap(table).of(KEY)).contains(id(-1));
+    }
+
+    @Test
     void readsAndModifiesOversizedLegacyList() {
         table.put(KEY, hexes(0, ChangeIdMultimap.MAX_LISTED + 10));
 
