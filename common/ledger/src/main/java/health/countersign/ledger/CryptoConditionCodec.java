@@ -6,6 +6,7 @@ import com.bigchaindb.cryptoconditions.types.Ed25519Sha256Condition;
 import com.bigchaindb.cryptoconditions.types.Ed25519Sha256Fulfillment;
 import com.bigchaindb.cryptoconditions.types.ThresholdSha256Condition;
 import com.bigchaindb.cryptoconditions.types.ThresholdSha256Fulfillment;
+import health.countersign.domain.Signature;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.EnumSet;
@@ -21,6 +22,7 @@ import net.i2p.crypto.eddsa.spec.EdDSAPublicKeySpec;
  */
 final class CryptoConditionCodec {
     private static final Object LIBRARY_LOCK = new Object();
+    private static final Signature BLANK_SIGNATURE = Signature.of(new byte[64]);
     private static final int MAX_TEXT_LENGTH = (Fulfillment.MAX_BYTES + 2) / 3 * 4;
     private static final SynchronizedLruCache<SpendingCondition, SpendingConditionSummary> FINGERPRINTS =
             new SynchronizedLruCache<>(1_024);
@@ -42,11 +44,24 @@ final class CryptoConditionCodec {
     }
 
     static SpendingConditionSummary fingerprint(Fulfillment fulfillment) {
-        return FULFILLED_CONDITIONS.get(fulfillment, missing -> {
+        return FULFILLED_CONDITIONS.get(withoutSignatures(fulfillment), missing -> {
             synchronized (LIBRARY_LOCK) {
                 return fingerprint(toDriver(missing).getCondition());
             }
         });
+    }
+
+    /** A condition depends only on who signed, so all transactions with the same signers share a cache entry. */
+    private static Fulfillment withoutSignatures(Fulfillment fulfillment) {
+        if (fulfillment instanceof Fulfillment.Signed signed) {
+            return new Fulfillment.Signed(signed.publicKey(), BLANK_SIGNATURE);
+        }
+        Fulfillment.Threshold threshold = (Fulfillment.Threshold) fulfillment;
+        return new Fulfillment.Threshold(
+                threshold.fulfilled().stream()
+                        .map(CryptoConditionCodec::withoutSignatures)
+                        .toList(),
+                threshold.others());
     }
 
     static String text(Fulfillment fulfillment) {

@@ -79,7 +79,7 @@ final class ChangeStateStore {
     Optional<Proposal> proposal(ChangeId id) {
         return table.get(PROPOSAL + id).map(tree -> {
             StrictObjectReader fields = StrictObjectReader.of(tree);
-            return new Proposal(id, fields.object("header", Header::of), fields.value("signature", Signature::new));
+            return new Proposal(fields.object("header", Header::of), fields.value("signature", Signature::new));
         });
     }
 
