@@ -97,10 +97,9 @@ record AsyncWriteStatusApi(
     private Future<ApiResponse> response(RoutingContext context, Caller caller, ChangeOutcome outcome) {
         String baseUrl = requests.baseUrl(context);
         if (outcome instanceof ChangeOutcome.Undecided undecided) {
-            int reviewers = undecided.answers() + undecided.awaited();
-            String progress = "%d of %d reviewers have responded".formatted(undecided.answers(), reviewers);
-            return Future.succeededFuture(
-                    new ApiResponse(202, Map.of("x-progress", progress, "retry-after", "2"), Buffer.buffer()));
+            return writer.progress(undecided.change())
+                    .map(progress ->
+                            new ApiResponse(202, Map.of("x-progress", progress, "retry-after", "2"), Buffer.buffer()));
         }
         ResultBundleBuilder bundle = new ResultBundleBuilder(baseUrl, "batch-response");
         BundleResponseEntryBuilder responses = new BundleResponseEntryBuilder(baseUrl);

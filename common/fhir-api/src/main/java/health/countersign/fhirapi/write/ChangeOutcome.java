@@ -19,11 +19,6 @@ public sealed interface ChangeOutcome {
     /** The change was superseded. Its author resubmitted the same content as a new change with a different id. */
     record Replaced(ChangeId by) implements ChangeOutcome {}
 
-    /**
-     * Some reviewers have not responded yet.
-     *
-     * @param answers the number of reviewers that have responded
-     * @param awaited the number of reviewers that have not
-     */
-    record Undecided(ChangeId change, int answers, int awaited) implements ChangeOutcome {}
+    /** The change is neither committed nor rejected yet. */
+    record Undecided(ChangeId change) implements ChangeOutcome {}
 }

@@ -41,19 +41,26 @@ public record ChangeOutcomeLookup(ProposalStatusRenderer reports) {
             return new ChangeOutcome.Replaced(replacement.get());
         }
         StoredProposal stored = proposal.orElseThrow(Problems::notFound);
-        Optional<StoredProposal> cause = new ProposalGroupFinder(session)
+        return new ProposalGroupFinder(session)
                 .endCause(stored)
-                .filter(ended -> !ResubmittableProposalDetector.awaitsResubmission(session, ended));
-        ObjectNode report =
-                reports.of(session, cause.orElse(stored).change()).orElseThrow().body();
-        return cause.isPresent()
-                ? new ChangeOutcome.Failed(
-                        problem(report), Math.max(0, cause.get().header().indexInGroup()))
-                : new ChangeOutcome.Undecided(
-                        change,
-                        report.path("approvals").size()
-                                + report.path("refusals").size(),
-                        report.path("awaiting").size());
+                .filter(cause -> !ResubmittableProposalDetector.awaitsResubmission(session, cause))
+                .<ChangeOutcome>map(cause -> new ChangeOutcome.Failed(
+                        problem(report(session, cause.change())),
+                        Math.max(0, cause.header().indexInGroup())))
+                .orElseGet(() -> new ChangeOutcome.Undecided(change));
+    }
+
+    /** Describes how far the review of a change has progressed. */
+    String progress(SqlSession session, ChangeId change) {
+        ObjectNode report = report(session, change);
+        int responses =
+                report.path("approvals").size() + report.path("refusals").size();
+        return "%d of %d reviewers have responded"
+                .formatted(responses, responses + report.path("awaiting").size());
+    }
+
+    private ObjectNode report(SqlSession session, ChangeId change) {
+        return reports.of(session, change).orElseThrow().body();
     }
 
     private static Problem problem(ObjectNode report) {

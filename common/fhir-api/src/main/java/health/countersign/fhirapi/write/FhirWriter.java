@@ -152,13 +152,18 @@ public final class FhirWriter {
      */
     public Future<ChangeOutcome> follow(ChangeId change, long until) {
         return waiters.awaitUntil(
-                        change,
+                        new ChangeUpdateNotifier.Decision(change),
                         () -> until - clock.millis(),
                         () -> store.read(session -> outcomes.of(session, change)),
                         seen -> seen.result() instanceof ChangeOutcome.Undecided)
                 .compose(outcome -> outcome instanceof ChangeOutcome.Replaced replaced
                         ? follow(replaced.by(), until)
                         : Future.succeededFuture(outcome));
+    }
+
+    /** Describes how far the review of a change has progressed, as in "2 of 4 reviewers have responded". */
+    public Future<String> progress(ChangeId change) {
+        return store.read(session -> outcomes.progress(session, change));
     }
 
     /**

@@ -16,6 +16,10 @@ import java.util.function.Supplier;
 
 /** Wakes requests that wait for an update to a card or a change. Confined to one event loop. */
 public final class ChangeUpdateNotifier {
+
+    /** A subject that is updated only when the change is decided, and not at the earlier steps of its review. */
+    public record Decision(ChangeId change) {}
+
     private final Vertx vertx;
     private final Supplier<Future<List<String>>> outages;
     private final Map<Object, List<Promise<Void>>> waiting = new HashMap<>();
@@ -61,7 +65,7 @@ public final class ChangeUpdateNotifier {
      * Runs a query, and repeats it each time {@code subject} is updated. Stops when {@code isPending} returns false or
      * the time is up.
      *
-     * @param subject the card or change to watch
+     * @param subject the card, change or {@link Decision} to watch
      */
     public <T> Future<T> awaitUntil(
             Object subject, LongSupplier millisLeft, Supplier<Future<T>> query, Predicate<Future<T>> isPending) {
@@ -102,6 +106,7 @@ public final class ChangeUpdateNotifier {
     public void signalDecided(ChangeId change) {
         decidedListener.accept(change);
         wake(change);
+        wake(new Decision(change));
     }
 
     /** Registers a listener that is called for each decided change. */
