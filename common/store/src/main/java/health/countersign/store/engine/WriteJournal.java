@@ -154,7 +154,7 @@ final class WriteJournal implements AutoCloseable {
         return Arrays.copyOf(out.buffer.array(), out.buffer.position());
     }
 
-    /** A growing buffer. It is several times faster than a {@code DataOutputStream}, which locks for each byte. */
+    /** A growing buffer. A {@code DataOutputStream} would be slower, because it takes a lock for each write. */
     private static final class Encoder {
 
         private ByteBuffer buffer = ByteBuffer.allocate(INITIAL_BUFFER_BYTES);
