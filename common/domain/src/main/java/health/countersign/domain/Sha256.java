@@ -12,10 +12,15 @@ public final class Sha256 {
     private Sha256() {}
 
     public static byte[] of(byte[]... parts) {
+        MessageDigest digest = newDigest();
+        List.of(parts).forEach(digest::update);
+        return digest.digest();
+    }
+
+    /** Returns a new digest, for input that is hashed piece by piece. */
+    public static MessageDigest newDigest() {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            List.of(parts).forEach(digest::update);
-            return digest.digest();
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this JDK does not provide SHA-256", e);
         }

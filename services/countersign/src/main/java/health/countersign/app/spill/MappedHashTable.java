@@ -2,6 +2,7 @@ package health.countersign.app.spill;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import health.countersign.domain.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.function.LongUnaryOperator;
@@ -18,7 +19,7 @@ public final class MappedHashTable {
     private static final int INITIAL_BITS = 7;
 
     private final ScratchSpace space;
-    private final MessageDigest sha256 = Sha256Factory.create();
+    private final MessageDigest sha256 = Sha256.newDigest();
     private MappedLongArray slots;
     private int bits = INITIAL_BITS;
     private long size;

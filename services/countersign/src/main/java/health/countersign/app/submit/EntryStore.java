@@ -7,9 +7,9 @@ import health.countersign.app.spill.MappedListTable;
 import health.countersign.app.spill.MappedLongArray;
 import health.countersign.app.spill.RecordFile;
 import health.countersign.app.spill.ScratchSpace;
-import health.countersign.app.spill.Sha256Factory;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
+import health.countersign.domain.Sha256;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -90,7 +90,7 @@ final class EntryStore {
     }
 
     private byte[] digest(String file) {
-        MessageDigest digest = Sha256Factory.create();
+        MessageDigest digest = Sha256.newDigest();
         lists.stream(files.get(file)).forEach(number -> digest.update(bodies.readBytes(number)));
         return digest.digest();
     }

@@ -3,8 +3,8 @@ package health.countersign.app.submit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.app.records.SourceEntry;
-import health.countersign.app.spill.Sha256Factory;
 import health.countersign.domain.Digest;
+import health.countersign.domain.Sha256;
 import io.vertx.core.json.JsonArray;
 import java.security.MessageDigest;
 import java.util.ArrayDeque;
@@ -59,7 +59,7 @@ final class ImportPart {
     Digest digest() {
         Map<SourceResourceHistory, Integer> indexes = new HashMap<>();
         resources.forEach(resource -> indexes.put(resource, indexes.size()));
-        MessageDigest digest = Sha256Factory.create();
+        MessageDigest digest = Sha256.newDigest();
         for (SourceResourceHistory resource : resources) {
             Map<String, Object> targets = new TreeMap<>();
             resource.targets.forEach((text, target) -> targets.put(text, indexes.get(target)));
