@@ -79,7 +79,13 @@ final class ChangeStateStore {
     Optional<Proposal> proposal(ChangeId id) {
         return table.get(PROPOSAL + id).map(tree -> {
             StrictObjectReader fields = StrictObjectReader.of(tree);
-            return new Proposal(fields.object("header", Header::of), fields.value("signature", Signature::new));
+            Proposal proposal =
+                    new Proposal(fields.object("header", Header::of), fields.value("signature", Signature::new));
+            if (!proposal.id().equals(id)) {
+                throw new IllegalStateException(
+                        "the lane's state holds change %s under the id %s".formatted(proposal.id(), id));
+            }
+            return proposal;
         });
     }
 

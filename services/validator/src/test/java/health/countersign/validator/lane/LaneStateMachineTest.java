@@ -7,10 +7,12 @@ import static health.countersign.validator.MemberSigningFixture.NORTH;
 import static health.countersign.validator.MemberSigningFixture.SOUTH;
 import static health.countersign.validator.MemberSigningFixture.touch;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import health.countersign.domain.BatchValidityCondition;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.ChangeRef;
 import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.BatchDrafted;
@@ -77,6 +79,21 @@ class LaneStateMachineTest {
         assertThat(lane.published)
                 .containsExactly(LaneFixture.rejected(
                         unendorsable, new Rejection.Unsealable(BatchValidityCondition.QUORUM, List.of())));
+    }
+
+    @Test
+    void proposalThatIsStoredUnderAnotherIdIsReported() {
+        Proposal opening = lane.members.opening(lane.card, LaneFixture.LATER);
+        ChangeId other =
+                lane.members.withParties(List.of(NORTH, INSURER), opening).id();
+        ChangeStateStore changes = new ChangeStateStore(lane.table, lane.ledgerLane);
+        changes.add(PendingChange.of(opening));
+        lane.table.put(
+                "proposal|" + other, lane.table.get("proposal|" + opening.id()).orElseThrow());
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> changes.proposal(other))
+                .withMessageContaining(other.toString());
     }
 
     @Test
