@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores other organizations' approvals and refusals, and the validator's decisions on proposals, as they arrive from
@@ -41,6 +43,8 @@ public record ReviewAndOutcomeRecorder(
 
     private static final long REFUSAL_CHECK_MILLIS = 25;
     private static final int MAX_REFUSAL_CHECKS = 80;
+    private static final Logger LOG = LoggerFactory.getLogger(ReviewAndOutcomeRecorder.class);
+
     /**
      * The result of storing the validator's decisions.
      *
@@ -109,7 +113,17 @@ public record ReviewAndOutcomeRecorder(
                 .flatMap(event -> event instanceof ProposalRejected rejected ? Stream.of(rejected) : Stream.empty())
                 .filter(rejected -> rejected.rejection() instanceof Rejection.Refused)
                 .toList();
-        if (refused.isEmpty() || checksLeft == 0) {
+        if (refused.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        if (checksLeft == 0) {
+            LOG.atWarn()
+                    .addKeyValue(
+                            "changes",
+                            refused.stream()
+                                    .map(rejected -> rejected.subject().change())
+                                    .toList())
+                    .log("timed out waiting for refusals; these rejections may be reported without their reasons");
             return Future.succeededFuture();
         }
         return store.read(session -> refused.stream().allMatch(rejected -> hasRefusals(session, rejected)))
