@@ -33,6 +33,7 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.submit.ProposalSigner;
@@ -170,7 +171,7 @@ public final class InMemoryConsortium implements AutoCloseable {
 
         /** Receives a proposal as if from Kafka, and returns this organization's approval or refusal. */
         public Optional<ReviewResponse> receive(ProposalSubmitted submitted) {
-            return write(session -> reviewer.onProposal(session, submitted, NOW));
+            return write(session -> ProposalDelivery.deliver(reviewer, session, submitted, NOW));
         }
     }
 

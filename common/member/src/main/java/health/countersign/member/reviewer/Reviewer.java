@@ -38,7 +38,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -90,10 +89,6 @@ public final class Reviewer {
      * Stores a proposal that was read from Kafka. If this organization is one of the proposal's reviewers, returns its
      * approval or refusal. If the same proposal arrives again, nothing changes and the earlier response is returned.
      */
-    public Optional<ReviewResponse> onProposal(SqlSession session, ProposalSubmitted submitted, Instant appended) {
-        return onProposal(session, new PreparedProposal(submitted, appended, Map.of(), Optional.empty()));
-    }
-
     Optional<ReviewResponse> onProposal(SqlSession session, PreparedProposal prepared) {
         ProposalSubmitted submitted = prepared.submitted();
         ChangeId change = submitted.proposal().id();

@@ -16,6 +16,7 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.ParsedEntryCache;
+import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.submit.CardHandoverRequestParser;
@@ -179,7 +180,7 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
     }
 
     private Optional<ReviewResponse> review(ProposalSubmitted change) {
-        return node.write(session -> reviewer.onProposal(session, change, InMemoryConsortium.NOW));
+        return node.write(session -> ProposalDelivery.deliver(reviewer, session, change, InMemoryConsortium.NOW));
     }
 
     private List<ReviewResponse> resume() {

@@ -120,7 +120,7 @@ class DeadlineReviewTest extends InMemoryConsortiumTestBase {
         ProposalSubmitted submitted = hospital.resign(signed, Map.of("deadline", deadline.toEpochMilli()));
         MemberNode insurer = consortium.member("insurer");
         return insurer.<Optional<ReviewResponse>>write(
-                        session -> insurer.reviewer().onProposal(session, submitted, appended))
+                        session -> ProposalDelivery.deliver(insurer.reviewer(), session, submitted, appended))
                 .orElseThrow();
     }
 }

@@ -34,7 +34,8 @@ class FailureDuringReviewTest extends InMemoryConsortiumTestBase {
         ProposalSubmitted opening = opening();
         Reviewer reviewer = failingReviewer(node, new StoreException("the store failed: SQLITE_IOERR", null));
 
-        assertThatThrownBy(() -> node.write(session -> reviewer.onProposal(session, opening, InMemoryConsortium.NOW)))
+        assertThatThrownBy(() -> node.write(
+                        session -> ProposalDelivery.deliver(reviewer, session, opening, InMemoryConsortium.NOW)))
                 .hasCauseInstanceOf(StoreException.class);
 
         Optional<ReviewResponse> signed = node.read(session ->
@@ -54,7 +55,7 @@ class FailureDuringReviewTest extends InMemoryConsortiumTestBase {
         logger.addAppender(log);
         try {
             Optional<ReviewResponse> response =
-                    node.write(session -> reviewer.onProposal(session, opening, InMemoryConsortium.NOW));
+                    node.write(session -> ProposalDelivery.deliver(reviewer, session, opening, InMemoryConsortium.NOW));
 
             assertThat(response).containsInstanceOf(ReviewResponse.Refusal.class);
         } finally {

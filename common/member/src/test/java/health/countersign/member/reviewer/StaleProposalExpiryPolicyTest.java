@@ -85,7 +85,7 @@ class StaleProposalExpiryPolicyTest extends InMemoryConsortiumTestBase {
         ledgerRead(deadline());
 
         assertThat(insurer.<Optional<ReviewResponse>>write(
-                        session -> reviewer(insurer).onProposal(session, old, InMemoryConsortium.NOW)))
+                        session -> ProposalDelivery.deliver(reviewer(insurer), session, old, InMemoryConsortium.NOW)))
                 .get()
                 .isInstanceOfSatisfying(
                         ReviewResponse.Approval.class,
@@ -100,7 +100,7 @@ class StaleProposalExpiryPolicyTest extends InMemoryConsortiumTestBase {
         ledgerRead(deadline().plusMillis(1));
 
         assertThat(insurer.<Optional<ReviewResponse>>write(
-                        session -> reviewer(insurer).onProposal(session, old, InMemoryConsortium.NOW)))
+                        session -> ProposalDelivery.deliver(reviewer(insurer), session, old, InMemoryConsortium.NOW)))
                 .isEmpty();
     }
 
@@ -114,7 +114,7 @@ class StaleProposalExpiryPolicyTest extends InMemoryConsortiumTestBase {
 
     /** Returns the proposal's state at a service that replays the event log from the beginning. */
     private ProposalState replay() {
-        clinic.write(session -> reviewer(clinic).onProposal(session, old, InMemoryConsortium.NOW));
+        clinic.write(session -> ProposalDelivery.deliver(reviewer(clinic), session, old, InMemoryConsortium.NOW));
         return state();
     }
 

@@ -16,6 +16,7 @@ import health.countersign.domain.Rejection;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
+import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
 import health.countersign.store.entry.EntryTable;
@@ -215,8 +216,8 @@ class ResubmitterTest extends InMemoryConsortiumTestBase {
         try (Database rebuilt = Database.open(TestStoreFactory.in(directory.resolve("anew")))) {
             Optional<OutboxRecord> again = rebuilt.write(session -> {
                         List.of(opening, first, second)
-                                .forEach(known ->
-                                        hospital.reviewer().onProposal(session, known, InMemoryConsortium.NOW));
+                                .forEach(known -> ProposalDelivery.deliver(
+                                        hospital.reviewer(), session, known, InMemoryConsortium.NOW));
                         new ProposalTable(session).recordOutcome(lostItsKeys);
                         return resubmitter.resubmit(session, second.proposal().id()).stream()
                                 .findFirst();
