@@ -46,6 +46,11 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
 
     private record Page(List<ObjectNode> rows, List<CardId> cards, Optional<CardId> next) {}
 
+    /** Finds the cards that can have rows in a report, in ascending order, up to the maximum for one page. */
+    private interface CardSource {
+        List<CardId> next(SqlSession session, Optional<CardId> after);
+    }
+
     void mount(Router router) {
         router.get("/v1/receivables").handler(this::receivables);
         router.get("/v1/unbilled-visits").handler(this::unbilledVisits);
@@ -66,12 +71,18 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
                 context,
                 "receivables",
                 BillingReport.RECEIVABLE_COLUMNS,
+                (session, after) -> new ResourceRepository(session).cardsWithClaims(after, MAX_CARDS_PER_PAGE),
                 (report, card) -> report.receivables(card, list, dueDays));
     }
 
     private void unbilledVisits(RoutingContext context) {
         authorize(context, Section.MEDICAL);
-        respond(context, "visits", BillingReport.VISIT_COLUMNS, BillingReport::unbilledVisits);
+        respond(
+                context,
+                "visits",
+                BillingReport.VISIT_COLUMNS,
+                (session, after) -> new CardTable(session).page(after, MAX_CARDS_PER_PAGE),
+                BillingReport::unbilledVisits);
     }
 
     private void authorize(RoutingContext context, Section section) {
@@ -85,6 +96,7 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
             RoutingContext context,
             String name,
             List<String> columns,
+            CardSource source,
             BiFunction<BillingReport, CardId, List<ObjectNode>> rows) {
         Caller caller = BearerAuthHandler.caller(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
@@ -97,7 +109,9 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
         Function<Optional<CardId>, Future<Page>> pages = after -> store.read(session -> {
                     BillingReport report = new BillingReport(self, new CardReadPolicy(caller).entries(session), today);
                     return page(
-                            cards(session, patient, after), limit, card -> byAuthor(rows.apply(report, card), author));
+                            cards(session, source, patient, after),
+                            limit,
+                            card -> byAuthor(rows.apply(report, card), author));
                 })
                 .compose(page -> auditor.record(caller, page.cards(), "billing report " + name, purpose)
                         .map(page));
@@ -113,10 +127,11 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
         }
     }
 
-    /** Returns the next cards to examine: of all cards, or of the patient's card and its linked cards. */
-    private static List<CardId> cards(SqlSession session, Optional<String> patient, Optional<CardId> after) {
+    /** Returns the next cards to examine: from the source, or the patient's card and its linked cards. */
+    private static List<CardId> cards(
+            SqlSession session, CardSource source, Optional<String> patient, Optional<CardId> after) {
         if (patient.isEmpty()) {
-            return new CardTable(session).page(after, MAX_CARDS_PER_PAGE);
+            return source.next(session, after);
         }
         return new ResourceRepository(session)
                 .find("Patient", patient.get()).stream()

@@ -182,6 +182,15 @@ public record ResourceRepository(SqlSession session) {
                 SELECT + "WHERE r.card = ? AND r.type = ?", CurrentResourceVersion::row, card.value(), type);
     }
 
+    /** Returns up to {@code limit} cards that have a Claim, in ascending order, starting after the given card. */
+    public List<CardId> cardsWithClaims(Optional<CardId> after, int limit) {
+        return session.list(
+                "SELECT DISTINCT card FROM resources WHERE type = 'Claim' AND card > ? ORDER BY card LIMIT ?",
+                row -> new CardId(row.getString(1)),
+                after.map(CardId::value).orElse(""),
+                limit);
+    }
+
     /** Returns the number of entries of a type on a card. */
     public long count(CardId card, String type) {
         return session.one(

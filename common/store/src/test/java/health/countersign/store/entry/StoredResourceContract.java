@@ -94,6 +94,30 @@ public abstract class StoredResourceContract extends MatchIndexContract {
     }
 
     @Test
+    void listsEachCardWithClaimsOnceAndSkipsOtherCards() {
+        CardId withoutClaim = new CardId("eeeeeeee-0000-4000-8000-000000000000");
+        run(session -> {
+            new CommittedEntry(1, withoutClaim, "1", SELF, 1, "cough").put(session);
+            int number = 2;
+            for (CardId card : List.of(SECOND, CARD, SECOND)) {
+                String id = "claim-" + number;
+                EntryTable.EntryVersion claim = new CommittedEntry(number, card, id, SELF, number, "")
+                        .store(session, "Claim", "{\"resourceType\": \"Claim\"}");
+                new FhirIdAndSearchIndex(session, SELF).put(card, claim);
+                number++;
+            }
+        });
+
+        run(session -> {
+            ResourceRepository resources = new ResourceRepository(session);
+            assertThat(resources.cardsWithClaims(Optional.empty(), 10)).containsExactly(CARD, SECOND);
+            assertThat(resources.cardsWithClaims(Optional.empty(), 1)).containsExactly(CARD);
+            assertThat(resources.cardsWithClaims(Optional.of(CARD), 10)).containsExactly(SECOND);
+            assertThat(resources.cardsWithClaims(Optional.of(SECOND), 10)).isEmpty();
+        });
+    }
+
+    @Test
     void findsDirectoryEntryByIdentifierAndItsReferrersByType() {
         CardId directory = CardId.directoryOf(SELF);
         String body = """
