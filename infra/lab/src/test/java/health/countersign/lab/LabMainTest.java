@@ -8,6 +8,8 @@ import health.countersign.app.command.HelpTextTest;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.embedded.DirectoryLock;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +51,23 @@ class LabMainTest extends HelpTextTest {
     @Test
     void demoRefusesADirectoryWithoutBundles(@TempDir Path directory) {
         run("demo", "--input", directory.toString()).is(ExitCode.USAGE, "no FHIR bundles");
+    }
+
+    @Test
+    void upDoesNotMoveAnExistingConsortiumToPostgres(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("consortium.json"), "{}");
+
+        run("up", "--postgres", "--dir", directory.toString()).is(ExitCode.USAGE, "uses SQLite");
+
+        assertThat(directory.resolve("postgres")).doesNotExist();
+    }
+
+    @Test
+    void upDoesNotRunItsPostgresServerWithSeparateProcesses(@TempDir Path directory) throws IOException {
+        run("up", "--postgres", "--processes", "--dir", directory.toString()).is(ExitCode.USAGE, "only in one JVM");
+
+        Files.createDirectory(directory.resolve("postgres"));
+        run("up", "--processes", "--dir", directory.toString()).is(ExitCode.USAGE, "only in one JVM");
     }
 
     @Test

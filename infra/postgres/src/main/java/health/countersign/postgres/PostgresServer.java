@@ -77,6 +77,15 @@ public final class PostgresServer {
         }
     }
 
+    /**
+     * Checks that a server can be started on this machine.
+     *
+     * @throws health.countersign.processes.MissingProgramException if PostgreSQL is not installed
+     */
+    public static void requireInstalled() {
+        PostgresInstallation.require();
+    }
+
     /** Returns the server that is running in the directory. */
     public static Optional<PostgresServer> find(Path directory) {
         Path absolute = directory.toAbsolutePath().normalize();

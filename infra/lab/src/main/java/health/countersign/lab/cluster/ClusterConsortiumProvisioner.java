@@ -9,11 +9,9 @@ import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.PostgresProvisioning;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.BlockchainTrustAnchor;
-import health.countersign.domain.OrganizationId;
 import health.countersign.kafka.KafkaCluster;
 import health.countersign.ledger.tendermint.TendermintRpcClient;
 import health.countersign.platform.access.AccessPlan;
@@ -21,13 +19,11 @@ import health.countersign.platform.access.AccessRights;
 import health.countersign.platform.access.Principal;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topics;
-import health.countersign.postgres.PostgresServer;
 import health.countersign.validator.stream.BatchPacingSettings;
 import health.countersign.validator.stream.StreamsSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +68,7 @@ public final class ClusterConsortiumProvisioner {
 
         for (OrganizationSettingsWriter organization : folder.organizations()) {
             if (cluster.postgres().isPresent()) {
-                createDatabase(
+                PostgresDatabaseCreator.create(
                         cluster.postgres().get(),
                         files,
                         organization.organization().id());
@@ -132,27 +128,5 @@ public final class ClusterConsortiumProvisioner {
         return Topics.create(vertx, operator(), folder.consortium().document().lanes())
                 .compose(created -> AccessRights.apply(vertx, operator(), plan, Set.of()))
                 .timeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-    }
-
-    /**
-     * Creates an organization's database unless it exists. The database has two PostgreSQL roles. One role creates the
-     * tables, and the organization's service connects with the other role.
-     */
-    private static void createDatabase(
-            PostgresServer server, ConsortiumDirectoryLayout files, OrganizationId organization) throws IOException {
-
-        Path folder = files.organization(organization);
-        server.createRole(
-                PostgresProvisioning.migrator(organization),
-                RandomSecretFile.loadOrCreate(folder.resolve(PostgresProvisioning.MIGRATOR_PASSWORD))
-                        .reveal());
-        server.createRole(
-                PostgresProvisioning.service(organization),
-                RandomSecretFile.loadOrCreate(folder.resolve(PostgresProvisioning.SERVICE_PASSWORD))
-                        .reveal());
-        server.createDatabase(
-                organization.value(),
-                PostgresProvisioning.migrator(organization),
-                List.of(PostgresProvisioning.service(organization)));
     }
 }

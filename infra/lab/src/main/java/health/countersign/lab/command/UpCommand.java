@@ -18,6 +18,7 @@ import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalGatewayRunner;
 import health.countersign.lab.local.LocalPorts;
+import health.countersign.lab.local.LocalPostgresServer;
 import health.countersign.lab.samples.SampleLoader;
 import health.countersign.lab.samples.SampleProgressFile;
 import health.countersign.lab.start.BrowserLauncher;
@@ -124,6 +125,12 @@ public final class UpCommand extends ConsoleCommand {
     private Path cluster;
 
     @Option(
+            names = "--postgres",
+            description = "On the first start, store the organizations' databases in PostgreSQL instead of in SQLite"
+                    + " files. PostgreSQL must be installed. For separate processes, use --cluster instead.")
+    private boolean postgres;
+
+    @Option(
             names = "--gateway",
             paramLabel = "ORGANIZATION",
             description = "Organization for which to start an HL7 v2 and X12 gateway. Can be repeated. Default:"
@@ -161,6 +168,7 @@ public final class UpCommand extends ConsoleCommand {
         try {
             if (separate) {
                 smart.requireNone();
+                requireNoLocalPostgres();
                 runAsProcesses(console, founders, stop);
             } else {
                 run(console, founders, stop);
@@ -175,6 +183,9 @@ public final class UpCommand extends ConsoleCommand {
     private void run(Console console, FoundingTerms founders, ShutdownSignal stop) throws Exception {
         ConsortiumDirectoryLayout files = directory.files();
         LogConfigurator.logTo(files.log(), parent.verbose());
+        if (postgres) {
+            new LocalPostgresServer(files).enable();
+        }
         long startNanos = System.nanoTime();
         Runnable amend = amendmentStep(files, console::status);
         LocalGatewayRunner gateways = gateways(files);
@@ -225,6 +236,13 @@ public final class UpCommand extends ConsoleCommand {
                             : "No browser was opened. Open the link in a browser on this machine.");
         }
         console.line("");
+    }
+
+    private void requireNoLocalPostgres() {
+        if (postgres || (cluster == null && new LocalPostgresServer(directory.files()).isEnabled())) {
+            throw CommandFailure.usage("a consortium with --postgres runs only in one JVM;"
+                    + " for separate processes on PostgreSQL, start a cluster and use --cluster without --postgres");
+        }
     }
 
     private void runAsProcesses(Console console, FoundingTerms founders, ShutdownSignal stop) throws Exception {

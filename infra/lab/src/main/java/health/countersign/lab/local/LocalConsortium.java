@@ -93,8 +93,7 @@ public final class LocalConsortium implements AutoCloseable {
                 () -> Topics.create(vertx, KafkaSettings.at(kafka), lanes).await(),
                 none -> {});
 
-        InfrastructureEndpoints infrastructureEndpoints = InfrastructureEndpoints.plain(
-                List.of(kafka), List.of(new InfrastructureEndpoints.LedgerAddress(ledger.api(), ledger.stream())));
+        InfrastructureEndpoints infrastructureEndpoints = startDatabases(folder, kafka, ledger);
         ProgramPorts servicePorts = ports.services();
         identityProvider = startIdentityProvider(vertx, settings.smartClients());
         LocalSignInSettings signIn = new LocalSignInSettings(
@@ -108,6 +107,15 @@ public final class LocalConsortium implements AutoCloseable {
         deployments.await();
         addresses = folder.writeAddresses(infrastructureEndpoints, servicePorts);
         identityProvider.registerPages(addresses.services(), addresses.notification());
+    }
+
+    /** Starts PostgreSQL if the consortium uses it, and returns the endpoints of all infrastructure. */
+    private InfrastructureEndpoints startDatabases(
+            ConsortiumSettingsWriter folder, String kafka, BigchainDbSettings.Node ledger) throws Exception {
+        InfrastructureEndpoints withSqlite = InfrastructureEndpoints.plain(
+                List.of(kafka), List.of(new InfrastructureEndpoints.LedgerAddress(ledger.api(), ledger.stream())));
+        LocalPostgresServer postgres = new LocalPostgresServer(files);
+        return postgres.isEnabled() ? postgres.start(lifecycleStack, folder.organizations(), withSqlite) : withSqlite;
     }
 
     private BigchainDbSettings.Node ledger(Vertx vertx, LocalPorts ports) throws Exception {

@@ -82,7 +82,9 @@ final class LocalServiceFactory {
     MemberSettings memberSettings(OrganizationSettingsWriter organization) throws IOException {
         Map<String, String> environment = new HashMap<>(
                 new GatewaySettingsWriter(files, organization.organization().id()).serviceEnvironment());
-        environment.put("COUNTERSIGN_STORE_SQLITE_DURABILITY", "process");
+        if (infrastructureEndpoints.isPlain()) {
+            environment.put("COUNTERSIGN_STORE_SQLITE_DURABILITY", "process");
+        }
         environment.put("COUNTERSIGN_FHIR_BULK_EXPORT", "true");
         return settings(MemberSettings.class, organization, ProgramKind.SERVICE, environment);
     }
