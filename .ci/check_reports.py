@@ -55,6 +55,14 @@ def read_report(file: Path) -> Iterator[TestResult]:
         yield TestResult(case.get("classname", ""), case.get("name", ""), reason, retried, failed)
 
 
+def without_class(shards: dict[str, list[str]], name: str | None) -> dict[str, list[str]]:
+    """Returns the shards without the selectors of a test class."""
+    return {
+        shard: [selector for selector in selectors if selector.split("#")[0] != name]
+        for shard, selectors in shards.items()
+    }
+
+
 def check_skips(results: list[TestResult], deferred: list[str]) -> list[str]:
     """Prints the expected skips and returns an error for each other one. Shards run the deferred tests."""
     errors = []
@@ -97,11 +105,12 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("checkout", type=Path, help="the checkout in which the tests ran")
     parser.add_argument("--shard", help="the shard of .ci/shards that ran")
+    parser.add_argument("--excluded", metavar="CLASS", help="a test class that the run did not include")
     parser.add_argument("--fail-on-retry", action="store_true", help="fail if a test passed only on retry")
     arguments = parser.parse_args()
     reports = sorted(arguments.checkout.glob("*/*/target/**/*-reports/TEST-*.xml"))
     results = [result for report in reports for result in read_report(report)]
-    shards = read_shards(arguments.checkout / ".ci" / "shards")
+    shards = without_class(read_shards(arguments.checkout / ".ci" / "shards"), arguments.excluded)
     errors = check(results, shards, arguments.shard, arguments.fail_on_retry)
     for error in errors:
         print(f"ERROR: {error}")

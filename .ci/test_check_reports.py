@@ -4,7 +4,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from check_reports import check, read_report
+from check_reports import check, read_report, without_class
 
 SHARDS = {"slow": ["SlowIT", "MixedIT#slow"]}
 PASSED = '<testcase name="quick" classname="a.MixedIT"/>'
@@ -41,6 +41,10 @@ class CheckReportsTest(unittest.TestCase):
 
     def test_listed_test_that_does_not_exist_fails(self) -> None:
         self.assertIn("listed in .ci/shards, but not in any test report: SlowIT", errors(PASSED))
+
+    def test_excluded_class_is_not_expected_in_the_reports(self) -> None:
+        self.assertEqual(without_class(SHARDS, "MixedIT"), {"slow": ["SlowIT"]})
+        self.assertEqual(without_class(SHARDS, None), SHARDS)
 
     def test_retry_fails_only_a_strict_run(self) -> None:
         self.assertEqual(errors(DEFERRED + RETRIED), [])
