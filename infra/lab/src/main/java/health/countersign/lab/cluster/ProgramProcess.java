@@ -119,6 +119,11 @@ public final class ProgramProcess {
     }
 
     public boolean isReady() {
+        return isReady(management);
+    }
+
+    /** Returns whether the program with the given management address reports that it is ready. */
+    public static boolean isReady(URI management) {
         try {
             HttpRequest request = HttpRequest.newBuilder(management.resolve("/readyz"))
                     .timeout(PROBE_TIMEOUT)

@@ -75,6 +75,11 @@ final class BackgroundSubmitter implements AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns the ids of the changes that the service has accepted so far. */
+    List<String> accepted() {
+        return List.copyOf(accepted);
+    }
+
     /** Stops submitting. Asserts that all accepted changes are committed and that another party can read them. */
     void requireNothingLost(MemberApiDriver reader) throws InterruptedException {
         assertThat(task.isDone()).as("the clerk has failed").isFalse();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
@@ -30,6 +31,7 @@ import org.apache.commons.io.function.Uncheck;
  */
 final class MultiHostConsortium implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofMinutes(3);
+    static final List<String> FOUNDERS = List.of("clinic", "lab", "ward");
 
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final String TERMS = """
@@ -71,38 +73,48 @@ final class MultiHostConsortium implements AutoCloseable {
      * @param moreSections the sections besides identity, medical and consent; all founders write and read each section
      */
     void found(String... moreSections) throws IOException {
-        List<String> founders = List.of("clinic", "lab", "ward");
-        founders.forEach(this::prepare);
+        createDirectories(this::succeed, moreSections);
+        for (String id : FOUNDERS) {
+            completeSettings(id);
+        }
+        infrastructure.start(this);
+        succeed("consortium open @lab " + infrastructure.addressOptions());
+        FOUNDERS.forEach(id -> start(id, LabProgramKind.MEDICAL));
+        start("lab", LabProgramKind.VALIDATOR);
+        programs.values().forEach(ProgramProcess::awaitReady);
+    }
+
+    /**
+     * Creates the founders' keys, consortium document and settings, but starts no program.
+     *
+     * @param cli runs a command as {@link #succeed} does, possibly with an earlier release
+     */
+    void createDirectories(Function<String, CommandResult> cli, String... moreSections) {
+        FOUNDERS.forEach(id -> prepare(cli, id));
         String sections = Stream.concat(Stream.of("identity", "medical", "consent"), Stream.of(moreSections))
                 .map(section -> "\"" + section + "\": " + SECTION_TERMS)
                 .collect(Collectors.joining(", ", "{", "}"));
         write("terms.json", TERMS.formatted(sections));
-        String agreed = succeed("consortium draft --consortium @terms.json --out @founding.json %s %s"
+        String agreed = cli.apply("consortium draft --consortium @terms.json --out @founding.json %s %s"
                         .formatted(
                                 infrastructure.chainOption(),
                                 "@clinic/clinic.member.json @lab/lab.member.json @ward/ward.member.json"))
                 .fingerprint();
         String file = "@founding.json";
         for (String id : List.of("clinic", "lab", "ward", "clinic", "lab")) {
-            succeed("consortium sign @%s %s --fingerprint %s".formatted(id, file, agreed));
+            cli.apply("consortium sign @%s %s --fingerprint %s".formatted(id, file, agreed));
             file = "@%s/founding.json".formatted(id);
         }
-        for (String id : founders) {
-            succeed("consortium finish @%s %s --port %d %s"
+        for (String id : FOUNDERS) {
+            cli.apply("consortium finish @%s %s --port %d %s"
                     .formatted(id, file, driver(id).port(), infrastructure.addressOptions()));
-            completeSettings(id);
         }
-        infrastructure.start(this);
-        succeed("consortium open @lab " + infrastructure.addressOptions());
-        founders.forEach(id -> start(id, LabProgramKind.MEDICAL));
-        start("lab", LabProgramKind.VALIDATOR);
-        programs.values().forEach(ProgramProcess::awaitReady);
     }
 
-    private void prepare(String id) {
+    private void prepare(Function<String, CommandResult> cli, String id) {
         drivers.put(
                 id, new MemberApiDriver(id, path(id), FreePortAllocator.take(1).get(0)));
-        succeed("consortium prepare @%s --id %s --name %s --role medical --url %s"
+        cli.apply("consortium prepare @%s --id %s --name %s --role medical --url %s"
                 .formatted(id, id, id, driver(id).address()));
     }
 
@@ -144,7 +156,8 @@ final class MultiHostConsortium implements AutoCloseable {
         return path("%s/organizations/%s/%s.yaml".formatted(id, id, program));
     }
 
-    private ProgramProcess start(String id, LabProgramKind program) {
+    /** Starts one of an organization's programs with the current release. */
+    ProgramProcess start(String id, LabProgramKind program) {
         Path file = settings(id, program);
         int management = Uncheck.get(() -> YAML.readTree(file.toFile()))
                 .at("/management/port")
@@ -170,7 +183,7 @@ final class MultiHostConsortium implements AutoCloseable {
      * consortium document. The amendment is signed by "ward", the new member and the members in {@code others}.
      */
     void join(String id, String... others) throws IOException {
-        prepare(id);
+        prepare(this::succeed, id);
         String fingerprint = succeed("consortium amend --dir @ward --add @%s/%s.member.json".formatted(id, id))
                 .fingerprint();
         succeed("consortium join @%s @ward/amendment.json --fingerprint %s --port %d %s"

@@ -68,7 +68,7 @@ class RollingUpgradeIT {
     }
 
     private void enableFeaturesOf(EarlierRelease release) {
-        String first = release.draftAmendment(consortium.path("ward"));
+        String first = release.succeed(root, "consortium amend --dir @ward").fingerprint();
         consortium.succeed("consortium agree @ward/amendment.json --dir @ward --fingerprint " + first);
         consortium.agree(first, "lab", "clinic");
         consortium.awaitNextVersion();
