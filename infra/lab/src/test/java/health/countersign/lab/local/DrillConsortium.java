@@ -27,6 +27,8 @@ import health.countersign.lab.client.RetryingSender;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
@@ -115,32 +117,41 @@ final class DrillConsortium implements AutoCloseable {
         return members.of(new OrganizationId(member)).get(path).await();
     }
 
-    /** Creates a card and waits for its commit. */
-    Card open(String author) {
+    /** Sends a request with an idempotency key, retries it after transient failures, and requires its success. */
+    Response post(String member, String path, Buffer body) {
+        Optional<String> key = Optional.of(UUID.randomUUID().toString());
+        return ConsortiumFixtures.succeeded(
+                new RetryingSender(vertx, Duration.ofMinutes(1).toNanos())
+                        .send(() -> members.of(new OrganizationId(member)).post(path, body, key))
+                        .await());
+    }
+
+    /** Creates a card and waits for its commit. If no parties are given, all members are parties of the card. */
+    Card open(String author, String... parties) {
         String patient = UUID.randomUUID().toString();
-        AcceptedChange accepted = submit(author, "/v1/cards", FhirSamples.patient(patient));
+        Change opening = Change.of("drill").entry(FhirSamples.patient(patient));
+        if (parties.length > 0) {
+            opening.with("parties", new JsonArray(List.of(parties)));
+        }
+        AcceptedChange accepted = AcceptedChange.of(post(author, "/v1/cards", opening.json()));
         awaitCommitted(author, accepted.change());
         return new Card(accepted.card(), patient);
     }
 
     /** Submits an Observation with the given id, and returns the id of the acknowledged change. */
     String submit(String author, Card card, String observation) {
-        eventually(() -> assertThat(get(author, "/v1/cards/" + card.id()).body().toString())
-                .contains(card.patient()));
-        return submit(
-                        author,
-                        "/v1/cards/%s/changes".formatted(card.id()),
-                        FhirSamples.observation(observation, card.patient(), 70))
-                .change();
+        return submit(author, card, FhirSamples.observation(observation, card.patient(), 70));
     }
 
-    private AcceptedChange submit(String author, String path, byte[] resource) {
-        Optional<String> key = Optional.of(UUID.randomUUID().toString());
-        return AcceptedChange.of(ConsortiumFixtures.succeeded(new RetryingSender(
-                        vertx, Duration.ofMinutes(1).toNanos())
-                .send(() -> members.of(new OrganizationId(author))
-                        .post(path, Change.of("drill").entry(resource).json(), key))
-                .await()));
+    /** Submits a resource, and returns the id of the acknowledged change. */
+    String submit(String author, Card card, byte[] resource) {
+        String path = "/v1/cards/" + card.id();
+        eventually(() -> assertThat(get(author, path).body().toString()).contains(card.patient()));
+        return AcceptedChange.of(post(
+                        author,
+                        path + "/changes",
+                        Change.of("drill").entry(resource).json()))
+                .change();
     }
 
     /** Waits until the member has the change on the ledger, and returns the change's receipt. */

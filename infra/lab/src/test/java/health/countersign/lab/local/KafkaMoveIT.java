@@ -88,6 +88,7 @@ class KafkaMoveIT {
 
     @Test
     void membersMoveWithoutTheOldClusterAndLoseNoAcknowledgedChange() throws Exception {
+        RecordSharingScenario sharing = RecordSharingScenario.begin(drill);
         subscribeWebhook();
         Card card = drill.open(AUTHOR);
         drill.use("127.0.0.1:" + FreePortAllocator.take(1).get(0), ledger);
@@ -120,6 +121,7 @@ class KafkaMoveIT {
         String after = drill.submit(SHUT_OUT, card, "after-the-move");
         drill.awaitEntries(AUTHOR, card, "missed-by-clinic", "pending-at-the-move", "after-the-move");
         Stream.of("health.countersign.gap.v1", pending, after).forEach(this::awaitDelivery);
+        sharing.finish();
         drill.run("verify --dir @data").ok();
     }
 

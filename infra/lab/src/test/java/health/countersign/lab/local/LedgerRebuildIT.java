@@ -86,6 +86,7 @@ class LedgerRebuildIT {
         EmbeddedLedgerNode old = embedded("old");
         commitForeignBlocks(address(old));
         found(address(old), Optional.empty());
+        RecordSharingScenario sharing = RecordSharingScenario.begin(drill);
         Card card = drill.open(AUTHOR);
         Card other = drill.open(AUTHOR);
         drill.awaitCommitted(BEHIND, drill.submit(AUTHOR, card, "seen-by-all"));
@@ -112,6 +113,7 @@ class LedgerRebuildIT {
             drill.awaitEntries(reader, other, "pending-at-the-loss");
         }
         readFromTheStart("hospital-b", card, "seen-by-all", "seen-by-validator", "after-the-rebuild");
+        sharing.finish();
         drill.run("verify --dir @data").ok();
         export(card, "new.zip", "");
         verifyWithBoth("old.zip");
