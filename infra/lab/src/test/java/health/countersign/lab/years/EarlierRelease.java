@@ -38,7 +38,7 @@ final class EarlierRelease implements AutoCloseable {
         CommandRunner.run(tree, launcher.toString(), "--version");
     }
 
-    /** Runs a command of this release, and fails unless it succeeds. The syntax is that of {@link CommandResult#runAt}. */
+    /** Runs a command of this release, which must succeed. See {@link CommandResult#runAt} for the syntax. */
     CommandResult succeed(Path root, String command) {
         String[] words = Stream.concat(
                         Stream.of(launcher.toString()),

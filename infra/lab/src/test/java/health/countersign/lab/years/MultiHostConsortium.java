@@ -73,7 +73,7 @@ final class MultiHostConsortium implements AutoCloseable {
      * @param moreSections the sections besides identity, medical and consent; all founders write and read each section
      */
     void found(String... moreSections) throws IOException {
-        createDirectories(this::succeed, moreSections);
+        createDirectories(this::run, moreSections);
         for (String id : FOUNDERS) {
             completeSettings(id);
         }
@@ -87,7 +87,7 @@ final class MultiHostConsortium implements AutoCloseable {
     /**
      * Creates the founders' keys, consortium document and settings, but starts no program.
      *
-     * @param cli runs a command as {@link #succeed} does, possibly with an earlier release
+     * @param cli runs a command as {@link #run} does, possibly with an earlier release
      */
     void createDirectories(Function<String, CommandResult> cli, String... moreSections) {
         FOUNDERS.forEach(id -> prepare(cli, id));
@@ -99,15 +99,18 @@ final class MultiHostConsortium implements AutoCloseable {
                         .formatted(
                                 infrastructure.chainOption(),
                                 "@clinic/clinic.member.json @lab/lab.member.json @ward/ward.member.json"))
+                .ok()
                 .fingerprint();
         String file = "@founding.json";
         for (String id : List.of("clinic", "lab", "ward", "clinic", "lab")) {
-            cli.apply("consortium sign @%s %s --fingerprint %s".formatted(id, file, agreed));
+            cli.apply("consortium sign @%s %s --fingerprint %s".formatted(id, file, agreed))
+                    .ok();
             file = "@%s/founding.json".formatted(id);
         }
         for (String id : FOUNDERS) {
             cli.apply("consortium finish @%s %s --port %d %s"
-                    .formatted(id, file, driver(id).port(), infrastructure.addressOptions()));
+                            .formatted(id, file, driver(id).port(), infrastructure.addressOptions()))
+                    .ok();
         }
     }
 
@@ -115,7 +118,8 @@ final class MultiHostConsortium implements AutoCloseable {
         drivers.put(
                 id, new MemberApiDriver(id, path(id), FreePortAllocator.take(1).get(0)));
         cli.apply("consortium prepare @%s --id %s --name %s --role medical --url %s"
-                .formatted(id, id, id, driver(id).address()));
+                        .formatted(id, id, id, driver(id).address()))
+                .ok();
     }
 
     /**
@@ -183,7 +187,7 @@ final class MultiHostConsortium implements AutoCloseable {
      * consortium document. The amendment is signed by "ward", the new member and the members in {@code others}.
      */
     void join(String id, String... others) throws IOException {
-        prepare(this::succeed, id);
+        prepare(this::run, id);
         String fingerprint = succeed("consortium amend --dir @ward --add @%s/%s.member.json".formatted(id, id))
                 .fingerprint();
         succeed("consortium join @%s @ward/amendment.json --fingerprint %s --port %d %s"
