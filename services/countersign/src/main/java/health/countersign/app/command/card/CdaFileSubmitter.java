@@ -46,8 +46,10 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout,
     private int send(GatewayConnection gateway, Path file) {
         Buffer document = GatewayConnection.read(file, "export a smaller document");
         String path = "/v1/documents" + (newRegistration ? "?registration=new" : "");
-        Response reply =
-                gateway.send((vertx, client) -> client.post(path, document, Map.of("content-type", "application/xml")));
+        Response reply = gateway.sendFile(
+                client -> client.post(path, document, Map.of("content-type", "application/xml")),
+                timeout,
+                accepted -> false);
         if (reply.status() == 404) {
             throw CommandFailure.usage(
                     gateway.address() + " does not accept CDA documents; --url must be the address of a gateway");

@@ -2,6 +2,7 @@ package health.countersign.app.command.card;
 
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.console.CommandFailure;
+import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.client.Retry;
@@ -19,6 +20,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The address of the gateway that a command calls, and the source of its access tokens. */
@@ -67,6 +70,32 @@ public record GatewayConnection(URI address, Supplier<String> token) {
     /** Sends a request and returns the response, whatever its status. */
     public Response send(BiFunction<Vertx, RestClient, Future<Response>> request) {
         return CallerOptions.send(address, vertx -> request.apply(vertx, CallerOptions.client(vertx, address, token)));
+    }
+
+    /**
+     * Sends a file, and sends it again after a transient error such as a 504. Resending is safe, because the gateway
+     * recognizes files that it has already received. A connection failure is reported at once.
+     *
+     * @param isInProgress whether a successful response is provisional, so that the file should be sent again
+     * @throws CommandFailure if the gateway still responds with a transient error when the timeout expires
+     */
+    Response sendFile(Function<RestClient, Future<Response>> post, Duration timeout, Predicate<Response> isInProgress) {
+        Function<Response, Optional<Duration>> pause = response ->
+                response.isSuccess() && isInProgress.test(response) ? Optional.of(Duration.ZERO) : response.pause();
+        Response last = send((vertx, client) -> new Retry(vertx, timeout)
+                .send(
+                        () -> post.apply(client).transform(Future::succeededFuture),
+                        attempt -> attempt.failed() ? Optional.empty() : pause.apply(attempt.result()))
+                .compose(attempt -> attempt.failed()
+                        ? Future.failedFuture(attempt.cause())
+                        : Future.succeededFuture(attempt.result())));
+        if (last.pause().isPresent()) {
+            throw CommandFailure.unreachable(
+                    "%s did not confirm a file; it is safe to submit the files again: %s"
+                            .formatted(address, last.problem()),
+                    new ProblemException(last.problem()));
+        }
+        return last;
     }
 
     /** Polls the status of a message until it is final or the timeout expires, and returns the last status. */

@@ -113,24 +113,23 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
 
     /**
      * Posts the claim file, and then polls for the result by posting the same file again. Polling stops when the
-     * gateway has tried to deliver every claim, or on timeout. Reposting is safe, because the gateway ignores claims
-     * that it has already received.
+     * gateway has tried to deliver every claim, or on timeout.
      */
     private Response postAndAwait(GatewayConnection gateway, String route, Buffer file) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        Response reply;
-        do {
-            long left = Math.max(
-                    0,
-                    Duration.ofNanos(deadline - System.nanoTime())
-                            .plusMillis(999)
-                            .toSeconds());
-            reply = gateway.send((vertx, client) -> client.post(route, file, Map.of("prefer", "wait=" + left)));
-        } while (reply.isSuccess()
-                && claims(reply.json()).stream()
-                        .anyMatch(claim -> claim.getString("state").equals("queued"))
-                && System.nanoTime() < deadline);
-        return reply;
+        return gateway.sendFile(
+                client -> client.post(route, file, Map.of("prefer", "wait=" + secondsUntil(deadline))),
+                timeout,
+                reply -> claims(reply.json()).stream()
+                        .anyMatch(claim -> claim.getString("state").equals("queued")));
+    }
+
+    private static long secondsUntil(long deadlineNanos) {
+        return Math.max(
+                0,
+                Duration.ofNanos(deadlineNanos - System.nanoTime())
+                        .plusMillis(999)
+                        .toSeconds());
     }
 
     private static List<JsonObject> claims(JsonObject report) {
