@@ -22,6 +22,8 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.processes.ChildJvmProcess;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,15 +122,19 @@ class KilledProgramIT {
                 .await();
     }
 
+    /** Opens a card whose patient differs from those of the load, which would otherwise add a duplicate warning. */
     private String openAndCommit(ConsortiumClients clients) {
-        AcceptedChange opened = open(clients).await();
+        JsonObject demographics = JsonObject.of(
+                "name", JsonArray.of(JsonObject.of("family", "Unique")), "gender", "male", "birthDate", "1955-07-01");
+        AcceptedChange opened = open(clients, demographics).await();
         assertThat(clients.outcomes().of(opened.change()).await().isCommitted()).isTrue();
         return opened.card();
     }
 
-    private Future<AcceptedChange> open(ConsortiumClients clients) {
+    private Future<AcceptedChange> open(ConsortiumClients clients, JsonObject demographics) {
         String patient = UUID.randomUUID().toString();
-        Change opening = Change.of("new").entry(FhirSamples.patient(patient));
+        JsonObject resource = new JsonObject(Buffer.buffer(FhirSamples.patient(patient))).mergeIn(demographics);
+        Change opening = Change.of("new").entry(resource.toBuffer());
         return clients.members()
                 .open(AUTHOR, opening, UUID.randomUUID().toString())
                 .map(AcceptedChange::of)
@@ -149,7 +155,7 @@ class KilledProgramIT {
      * waiting for its commit.
      */
     private void load(ConsortiumClients clients) {
-        open(clients).onSuccess(opened -> {
+        open(clients, JsonObject.of()).onSuccess(opened -> {
             acknowledged.put(opened.change(), opened.card());
             load(clients, opened.card(), CHANGES_PER_CARD);
         });
