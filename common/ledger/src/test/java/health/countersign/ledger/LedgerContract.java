@@ -32,6 +32,12 @@ public abstract class LedgerContract {
 
     protected abstract Vertx vertx();
 
+    /**
+     * Waits until every node has a committed transaction. The client offers a rejected transaction to each node, and a
+     * node that is one block behind would accept it. A ledger with a single node has nothing to wait for.
+     */
+    protected void awaitOnAllNodes(Transaction tx) {}
+
     @Test
     void aPostedTransactionIsFoundOnceItIsCommitted() {
         Transaction genesis = consortium.genesis(0);
@@ -94,6 +100,7 @@ public abstract class LedgerContract {
         Transaction first = consortium.seal(draft(2), BILLING, CLINIC, INSURER);
         Transaction second = consortium.seal(draft(2), HOSPITAL_A, HOSPITAL_B, INSURER);
         commit(first);
+        awaitOnAllNodes(first);
 
         Future<Void> late = ledger().post(second);
 
@@ -107,6 +114,7 @@ public abstract class LedgerContract {
         commit(consortium.genesis(2));
         Transaction tx = consortium.seal(draft(2), BILLING, CLINIC, INSURER);
         commit(tx);
+        awaitOnAllNodes(tx);
 
         assertThat(failure(ledger().post(tx))).isInstanceOf(LedgerUnknown.class);
         assertThat(failure(ledger().post(consortium.genesis(2)))).isInstanceOf(LedgerUnknown.class);

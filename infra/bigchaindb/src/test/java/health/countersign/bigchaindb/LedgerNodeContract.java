@@ -82,6 +82,14 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
         return underTest().nodes().get(0).stream();
     }
 
+    @Override
+    protected final void awaitOnAllNodes(Transaction tx) {
+        for (Node node : underTest().nodes()) {
+            NodeHttpClient client = new NodeHttpClient(node.api());
+            await().until(() -> client.get("/api/v1/transactions/" + tx.id()).status() == 200);
+        }
+    }
+
     private BigchainDbLedger ledger(List<Node> nodes) {
         return new BigchainDbLedger(vertx, new BigchainDbSettings(nodes, BigchainDbSettings.DEFAULT_TIMEOUT));
     }
