@@ -39,8 +39,7 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout,
     /** Sends the files and returns the exit code. */
     int send(List<Path> files) {
         GatewayConnection gateway = GatewayConnection.of(caller, caller::organization, "CDA documents");
-        return SubmitExitCodes.combine(
-                files.stream().map(file -> send(gateway, file)).toList());
+        return new FileSequenceSubmitter(console).send(files, file -> send(gateway, file));
     }
 
     private int send(GatewayConnection gateway, Path file) {

@@ -156,7 +156,13 @@ public final class SubmitCommand extends ServiceCommand {
         }
         Set<Path> cdaFiles = Set.copyOf(documents);
         files = files.stream().filter(file -> !cdaFiles.contains(file)).toList();
-        int others = files.isEmpty() ? ExitCode.OK : sendClaimsOrRecords(console);
+        int others;
+        try {
+            others = files.isEmpty() ? ExitCode.OK : sendClaimsOrRecords(console);
+        } catch (CommandFailure failure) {
+            new FileSequenceSubmitter(console).printNotSent(documents);
+            throw failure;
+        }
         Duration timeout = Duration.ofSeconds(noWait ? 0 : Math.max(0, seconds));
         return SubmitExitCodes.combine(
                 List.of(others, new CdaFileSubmitter(console, caller, timeout, newRegistration).send(documents)));

@@ -55,8 +55,7 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
      * @param explicitOrg whether the user specified the organization to act as
      */
     int send(List<Path> files, boolean explicitOrg) {
-        int exitCode = SubmitExitCodes.combine(
-                files.stream().map(file -> send(file, explicitOrg)).toList());
+        int exitCode = new FileSequenceSubmitter(console).send(files, file -> send(file, explicitOrg));
         return exitCode == ExitCode.NOT_YET && timeout.isZero() ? ExitCode.OK : exitCode;
     }
 

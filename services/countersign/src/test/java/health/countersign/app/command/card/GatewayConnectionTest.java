@@ -8,8 +8,10 @@ import health.countersign.processes.FreePortAllocator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,7 +63,22 @@ class GatewayConnectionTest {
         assertThat(result.text()).doesNotContain("rejected");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {CLAIMS, DOCUMENT})
+    void namesUnconfirmedFileAndUnsentFiles(String content) throws IOException {
+        Path first = file(content);
+        Path second = Files.writeString(directory.resolve("second"), content);
+        Path document = Files.writeString(directory.resolve("document"), DOCUMENT);
+        gateway.reply(504, TIMED_OUT);
+
+        gateway.submit(first, second, document, "--no-wait")
+                .is(ExitCode.UNREACHABLE, "stopped at " + first, "not sent: " + second, "not sent: " + document);
+
+        assertThat(gateway.requests()).hasSize(1);
+    }
+
     @Test
+    @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void reportsConnectionFailureInsteadOfWaiting() throws IOException {
         String url = "http://127.0.0.1:" + FreePortAllocator.take(1).get(0);
 
