@@ -97,6 +97,8 @@ final class RecordSharingScenario {
     }
 
     private void assertHandoverIncludesLinkedHistory() {
+        assertThat(body(OUTSIDER, linked)).doesNotContain("on-the-linked-card");
+        assertThat(body(OUTSIDER, duplicate)).doesNotContain("on-the-duplicate");
         handOver(linked);
         drill.awaitEntries(OUTSIDER, linked, "on-the-linked-card");
         drill.awaitEntries(OUTSIDER, duplicate, "on-the-duplicate");
