@@ -100,6 +100,7 @@
         </includes>
         <excludes>
           <exclude>test_*.py</exclude>
+          <exclude>tendermint/*_test.go</exclude>
         </excludes>
       </resource>
     </resources>

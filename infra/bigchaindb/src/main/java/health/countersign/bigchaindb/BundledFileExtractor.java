@@ -12,9 +12,14 @@ import org.apache.commons.io.function.Uncheck;
 
 /** Extracts the files under {@code node/} from this module's JAR. */
 final class BundledFileExtractor {
-    /** The files that pin the exact versions of the programs to build. */
-    private static final List<String> BUILD =
-            List.of("build.lock", "requirements.lock", "tendermint/go.mod", "tendermint/go.sum", "tendermint/main.go");
+    /** The files that determine the programs to build. */
+    private static final List<String> BUILD = List.of(
+            "build.lock",
+            "requirements.lock",
+            "tendermint/check_tx_client.go",
+            "tendermint/go.mod",
+            "tendermint/go.sum",
+            "tendermint/main.go");
 
     private static final List<String> SCRIPTS = List.of(
             "bigchaindb_node.py",
@@ -44,8 +49,8 @@ final class BundledFileExtractor {
     }
 
     /**
-     * Returns a cache key of twelve hex digits for a build. The key is a hash of the dependency lock files and the
-     * Python version.
+     * Returns a cache key of twelve hex digits for a build. The key is a hash of the dependency lock files, the Go
+     * module and the Python version.
      *
      * @param target the Python version
      */

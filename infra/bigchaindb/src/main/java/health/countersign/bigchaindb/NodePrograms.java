@@ -91,7 +91,7 @@ public record NodePrograms(Path python, Path tendermint) {
                         "-mod=readonly",
                         "-o",
                         programs.tendermint().toString(),
-                        "github.com/tendermint/tendermint/cmd/tendermint"),
+                        "."),
                 "");
         Files.createFile(home.resolve(COMPLETE));
         progress.accept("BigchainDB and Tendermint are ready in " + home);
