@@ -24,43 +24,26 @@ import java.util.TreeMap;
  * <p>Use this class from one Vert.x context only. It verifies transactions on worker threads, one at a time.
  */
 final class LaneCommitTracker {
-    /**
-     * The number of commit events per lane that stay in memory after they are published. If a Kafka log truncation
-     * loses recent events, they are republished from memory. The value is chosen to exceed the number of events that a
-     * lane loses in one truncation.
-     */
-    private static final int RETAINED_EVENTS = 1_000;
-
     private final Vertx vertx;
     private final IncrementalLaneVerifier laneVerifier;
     private final Map<String, BatchCommitted> reported = new HashMap<>();
-    /**
-     * The Kafka events that announce committed ledger transactions, keyed by the transaction's position in the lane.
-     * The map holds both unpublished and recently published events.
-     */
-    private final NavigableMap<Long, List<Event>> events = new TreeMap<>();
-
     private final NavigableMap<Long, List<Promise<Void>>> waiting = new TreeMap<>();
-    /**
-     * Maps the sequence number of each ledger transaction in the lane to the Kafka offset of the event that reported it
-     * as committed.
-     */
-    private final NavigableMap<Long, Long> offsets = new TreeMap<>();
-
+    private final CommitEventOutbox outbox;
     private final String head;
     private boolean sameLog;
     private long seq;
-    private long reportedUpTo;
-    private long settled;
-    private int size;
 
     LaneCommitTracker(Vertx vertx, IncrementalLaneVerifier laneVerifier) {
         this.vertx = vertx;
         this.laneVerifier = laneVerifier;
         this.head = laneVerifier.snapshot().head();
         this.seq = laneVerifier.snapshot().seq();
-        this.reportedUpTo = seq;
-        this.settled = seq;
+        this.outbox = new CommitEventOutbox(seq);
+    }
+
+    /** Returns the lane's commit events that may still need to be published. */
+    CommitEventOutbox outbox() {
+        return outbox;
     }
 
     /** Returns the lane's state after the last verified transaction. Safe to call from any thread. */
@@ -98,15 +81,14 @@ final class LaneCommitTracker {
         return sameLog;
     }
 
-    /** Records that Kafka contains this commit event at this offset. */
+    /** Records that this commit event was read from Kafka at this offset. */
     void onReported(BatchCommitted committed, long offset) {
         long at = committed.position().seq();
         sameLog |= committed.position().transaction().equals(head);
         if (at > seq) {
             reported.put(committed.position().transaction(), committed);
         }
-        offsets.putIfAbsent(at, offset);
-        reportedUpTo = Math.max(reportedUpTo, at);
+        outbox.onRead(at, offset);
     }
 
     /** Returns the id of the lane's next transaction, if Kafka reports its commit before the ledger does. */
@@ -118,32 +100,11 @@ final class LaneCommitTracker {
                 .findFirst();
     }
 
-    /** Records that the event log has lost its records from this offset on. */
-    void onTruncated(long from) {
-        offsets.values().removeIf(offset -> offset >= from);
-        reportedUpTo = Math.min(reportedUpTo, offsets.isEmpty() ? settled : offsets.lastKey());
-    }
-
-    /**
-     * Removes old commit events from memory, and returns the lane position up to which they have been removed. The
-     * events are kept in case Kafka loses them in a log truncation and they must be republished. Only the newest {@code
-     * RETAINED_EVENTS} events are kept.
-     */
-    private long settle() {
-        while (size > RETAINED_EVENTS && events.firstKey() <= reportedUpTo) {
-            Map.Entry<Long, List<Event>> oldest = events.pollFirstEntry();
-            settled = oldest.getKey();
-            size -= oldest.getValue().size();
-        }
-        offsets.headMap(settled).clear();
-        return settled;
-    }
-
     /** Verifies the next committed transaction of the lane and queues its outcome events. */
     Future<Void> committed(Transaction tx, long height) {
         BatchCommitted outcome = reported.remove(tx.id());
-        long position = size > 2 * RETAINED_EVENTS ? settle() : settled;
-        long offset = offsets.getOrDefault(position, StoredLaneSnapshot.NO_OFFSET);
+        long position = outbox.evict();
+        long offset = outbox.offsetOf(position);
         Future<List<Event>> outcomeEvents = vertx.executeBlocking(
                 () -> {
                     laneVerifier.persistUpTo(position, offset);
@@ -157,8 +118,7 @@ final class LaneCommitTracker {
                 false);
         return outcomeEvents.map(verified -> {
             seq++;
-            events.put(seq, verified);
-            size += verified.size();
+            outbox.add(seq, verified);
             List<Promise<Void>> settled = new ArrayList<>();
             NavigableMap<Long, List<Promise<Void>>> reached = waiting.headMap(seq, true);
             reached.values().forEach(settled::addAll);
@@ -187,10 +147,5 @@ final class LaneCommitTracker {
         Promise<Void> promise = Promise.promise();
         waiting.computeIfAbsent(position, key -> new ArrayList<>()).add(promise);
         return promise.future();
-    }
-
-    /** Returns the commit events that have not been published to Kafka yet, oldest first. */
-    List<List<Event>> unreported() {
-        return List.copyOf(events.tailMap(reportedUpTo, false).values());
     }
 }

@@ -172,7 +172,7 @@ public final class LedgerWriter {
 
         @Override
         public void onTruncated(TopicLane lane, long from) {
-            lanes.get(lane.lane()).onTruncated(from);
+            lanes.get(lane.lane()).outbox().onTruncated(from);
         }
     }
 
@@ -189,16 +189,14 @@ public final class LedgerWriter {
     }
 
     private void report(int lane) {
-        List<List<Event>> unreported = lanes.get(lane).unreported();
-        if (assigned.contains(lane) && !unreported.isEmpty() && reporting.add(lane)) {
-            List<Event> events = unreported.get(0);
-            log.append(Topic.OUTCOMES, lane, String.valueOf(lane), events).onComplete(appended -> {
+        CommitEventOutbox outbox = lanes.get(lane).outbox();
+        Optional<List<Event>> next = outbox.next(clock.instant());
+        if (assigned.contains(lane) && next.isPresent() && reporting.add(lane)) {
+            long seq = ((BatchCommitted) next.get().get(0)).position().seq();
+            log.append(Topic.OUTCOMES, lane, String.valueOf(lane), next.get()).onComplete(appended -> {
                 reporting.remove(lane);
                 if (appended.succeeded()) {
-                    lanes.get(lane)
-                            .onReported(
-                                    (BatchCommitted) events.get(0),
-                                    appended.result().offset());
+                    outbox.onAcknowledged(seq, clock.instant());
                     report(lane);
                 }
             });
