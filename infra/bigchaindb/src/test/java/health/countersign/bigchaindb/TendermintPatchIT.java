@@ -17,7 +17,7 @@ class TendermintPatchIT {
 
         // The options are those of the build, so that Go reuses its compiled packages.
         String printed = CommandRunner.run(
-                Path.of("node", "tendermint").toAbsolutePath(),
+                Path.of("../bigchaindb/node/tendermint").toAbsolutePath(),
                 Map.of("CGO_ENABLED", "0"),
                 List.of("go", "test", "-trimpath", "-mod=readonly", "-count=1", "-v", "."),
                 "");
