@@ -23,7 +23,7 @@ import java.util.TreeSet;
  * <p>Not thread-safe.
  */
 final class CommitEventOutbox {
-    /** How long an acknowledged record may stay unread before it is published again. */
+    /** The timeout for reading an acknowledged record back from Kafka. After it, the record is published again. */
     static final Duration READ_BACK_TIMEOUT = Duration.ofSeconds(15);
 
     /** The number of published events that stay in memory. It exceeds what a lane loses in one log truncation. */
