@@ -38,10 +38,8 @@ record PatientFileSubmitter(
         files.forEach(file -> formats.put(file, check(file)));
         String id = call(lookup);
         console.line("patient " + id);
-        List<Integer> exits = formats.entrySet().stream()
-                .map(file -> send(file.getKey(), file.getValue(), id))
-                .toList();
-        return SubmitExitCodes.combine(exits);
+        return new FileSequenceSubmitter(console)
+                .send(List.copyOf(formats.keySet()), file -> send(file, formats.get(file), id));
     }
 
     private static Function<PatientDocumentClient, Future<String>> lookup(String patient) {

@@ -137,6 +137,14 @@ class PatientFileSubmitterTest {
     }
 
     @Test
+    void listsFilesThatFailureLeftUnsent() throws IOException {
+        Path later = write("later.pdf", "%PDF-1.4");
+        server.reply(200, patients("p1")).reply(403, "{'issue':[{'diagnostics':'No scope.'}]}");
+
+        server.submit(scan, later, "--patient", "p1").is(ExitCode.NO, "stopped at " + scan, "not sent: " + later);
+    }
+
+    @Test
     void rejectsInvalidInputBeforeAnyRequest() throws IOException {
         Path fhir = write("p.json", "{\"resourceType\":\"Patient\"}");
         Path huge = directory.resolve("huge");
