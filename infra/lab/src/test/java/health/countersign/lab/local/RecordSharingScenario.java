@@ -3,6 +3,7 @@ package health.countersign.lab.local;
 import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.client.Response;
 import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.local.DrillConsortium.Card;
 import io.vertx.core.buffer.Buffer;
@@ -118,7 +119,9 @@ final class RecordSharingScenario {
     }
 
     private String body(String member, Card card) {
-        return drill.get(member, "/v1/cards/" + card.id()).body().toString();
+        Response response = drill.get(member, "/v1/cards/" + card.id());
+        assertThat(response.status()).as(response.body().toString()).isIn(200, 403, 404);
+        return response.body().toString();
     }
 
     private String run(String member, String command) {
