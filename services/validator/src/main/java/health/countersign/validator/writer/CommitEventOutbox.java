@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds the events that announce the ledger commits of one lane, and decides which of them to publish next. A commit is
@@ -29,6 +31,8 @@ final class CommitEventOutbox {
     /** The number of published events that stay in memory. It exceeds what a lane loses in one log truncation. */
     static final int RETAINED_EVENTS = 1_000;
 
+    private static final Logger LOG = LoggerFactory.getLogger(CommitEventOutbox.class);
+
     private final NavigableMap<Long, List<Event>> events = new TreeMap<>();
 
     /** The Kafka offsets of the commits that have been read back. */
@@ -38,12 +42,14 @@ final class CommitEventOutbox {
     private final Set<Long> acknowledged = new LinkedHashSet<>();
 
     private final NavigableSet<Long> unpublished = new TreeSet<>();
+    private final int lane;
     private Instant lastAcknowledgment = Instant.MIN;
     private long evictedUpTo;
     private int eventCount;
 
-    /** Creates an outbox for the commits after {@code publishedUpTo}. */
-    CommitEventOutbox(long publishedUpTo) {
+    /** Creates an outbox for the lane's commits after {@code publishedUpTo}. */
+    CommitEventOutbox(int lane, long publishedUpTo) {
+        this.lane = lane;
         evictedUpTo = publishedUpTo;
     }
 
@@ -99,6 +105,10 @@ final class CommitEventOutbox {
             if (earlier == seq) {
                 return;
             }
+            LOG.atWarn()
+                    .addKeyValue("lane", lane)
+                    .addKeyValue("seq", earlier)
+                    .log("Kafka lost the acknowledged events of a commit; publishing them again");
             unpublished.add(earlier);
         }
     }
@@ -120,11 +130,22 @@ final class CommitEventOutbox {
         if (eventCount <= 2 * RETAINED_EVENTS || offsets.isEmpty()) {
             return evictedUpTo;
         }
+        int missing = 0;
         while (eventCount > RETAINED_EVENTS && events.firstKey() <= offsets.lastKey()) {
             evictedUpTo = events.firstKey();
             eventCount -= events.remove(evictedUpTo).size();
-            unpublished.remove(evictedUpTo);
-            acknowledged.remove(evictedUpTo);
+            boolean wasUnpublished = unpublished.remove(evictedUpTo);
+            if (acknowledged.remove(evictedUpTo) || wasUnpublished) {
+                missing++;
+            }
+        }
+        if (missing > 0) {
+            LOG.atWarn()
+                    .addKeyValue("lane", lane)
+                    .addKeyValue("upTo", evictedUpTo)
+                    .addKeyValue("commits", missing)
+                    .log("Kafka lacks the events of old commits, and this validator will not publish them;"
+                            + " the commits remain on the ledger");
         }
         offsets.headMap(evictedUpTo).clear();
         return evictedUpTo;

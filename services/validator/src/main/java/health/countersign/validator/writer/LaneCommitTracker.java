@@ -38,7 +38,7 @@ final class LaneCommitTracker {
         this.laneVerifier = laneVerifier;
         this.head = laneVerifier.snapshot().head();
         this.seq = laneVerifier.snapshot().seq();
-        this.outbox = new CommitEventOutbox(seq);
+        this.outbox = new CommitEventOutbox(laneVerifier.snapshot().lane(), seq);
     }
 
     /** Returns the lane's commit events that may still need to be published. */

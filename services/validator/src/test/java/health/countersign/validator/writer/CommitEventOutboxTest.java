@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class CommitEventOutboxTest {
-    private final CommitEventOutbox outbox = new CommitEventOutbox(0);
+    private final CommitEventOutbox outbox = new CommitEventOutbox(0, 0);
     private Instant now = Instant.EPOCH;
 
     @Test
