@@ -33,6 +33,7 @@ public final class ValidatorVerticle extends VerticleBase {
     private EventLog log;
     private BigchainDbLedger ledger;
     private LedgerWriter writer;
+    private LaneFailoverScheduler failover;
     private Future<LaneStreamsRunner> lanes =
             Future.failedFuture("waiting for the validator to catch up with the ledger");
     private boolean stopped;
@@ -73,6 +74,8 @@ public final class ValidatorVerticle extends VerticleBase {
                                     "The validator is not processing its lanes.",
                                     () -> lanes.compose(LaneStreamsRunner::running));
                     started.caughtUp().onSuccess(read -> startLanes(consortium, verifier, metrics));
+                    failover = new LaneFailoverScheduler(vertx, writer, this::pauseLanes);
+                    failover.start();
                     return null;
                 });
     }
@@ -90,6 +93,12 @@ public final class ValidatorVerticle extends VerticleBase {
                     settings.streams(),
                     settings.kafka());
             lanes.onFailure(failure -> LOG.atError().setCause(failure).log("failed to start processing the lanes"));
+        }
+    }
+
+    private void pauseLanes(boolean paused) {
+        if (lanes.succeeded()) {
+            lanes.result().setPaused(paused);
         }
     }
 
@@ -119,6 +128,9 @@ public final class ValidatorVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         stopped = true;
+        if (failover != null) {
+            failover.stop();
+        }
         Future<Void> lanesClosed = lanes.compose(LaneStreamsRunner::close, neverStarted -> Future.succeededFuture());
         Future<?> writerClosed = writer == null ? Future.succeededFuture() : writer.close(lanesClosed);
         return Future.join(lanesClosed, writerClosed)

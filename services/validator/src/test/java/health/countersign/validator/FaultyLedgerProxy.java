@@ -26,6 +26,8 @@ public final class FaultyLedgerProxy {
          * forwards requests normally.
          */
         LOSING,
+        /** Like a node that is cut off from its peers, the proxy serves reads and accepts posts that never commit. */
+        ISOLATED,
         /** The proxy rejects the next POST with an "invalid signature" error, and then forwards requests normally. */
         REFUSING
     }
@@ -78,6 +80,10 @@ public final class FaultyLedgerProxy {
         boolean post = HttpMethod.POST.equals(request.method());
         if (current == Mode.UNAVAILABLE || (!post && (current == Mode.BLIND || current == Mode.NO_RESPONSE))) {
             intercept(request, 503, "");
+            return;
+        }
+        if (post && current == Mode.ISOLATED) {
+            intercept(request, 202, "{}");
             return;
         }
         if (post && (current == Mode.REFUSING || current == Mode.LOSING)) {

@@ -92,7 +92,13 @@ final class ValidatorFixture implements AutoCloseable {
 
     /** Starts a validator in this JVM. {@code name} is the name of the validator's directory. */
     RunningService validator(String name) {
-        ValidatorSettings settings = Settings.read(ValidatorSettings.class, Optional.of(settings(name)), Map.of());
+        return validator(name, ledgerProxy);
+    }
+
+    /** Starts a validator in this JVM that reaches the ledger through the given proxy. */
+    RunningService validator(String name, FaultyLedgerProxy proxy) {
+        ValidatorSettings settings =
+                Settings.read(ValidatorSettings.class, Optional.of(settings(name, proxy)), Map.of());
         RunningService program = await(RunningService.start(settings, ValidatorVerticle::new));
         validators.add(program);
         return program;
@@ -101,10 +107,10 @@ final class ValidatorFixture implements AutoCloseable {
     /** Starts a validator in a child process and returns immediately. */
     ChildJvmProcess child(String name) {
         return ChildJvmProcess.start(
-                directory, ValidatorMain.class, settings(name).toString());
+                directory, ValidatorMain.class, settings(name, ledgerProxy).toString());
     }
 
-    private Path settings(String name) {
+    private Path settings(String name, FaultyLedgerProxy proxy) {
         Uncheck.get(() -> Files.write(
                 directory.resolve("consortium.json"),
                 CanonicalJson.bytes(members.consortium().tree())));
@@ -115,7 +121,7 @@ final class ValidatorFixture implements AutoCloseable {
                 streams: {directory: "%s", application: validator, threads: 2, commit: 10ms, session: 2s}
                 ledger: {apis: ["%s"], streams: ["%s"], timeout: 2s, poll: 500ms}
                 consortium: consortium.json
-                """.formatted(broker.bootstrapServers(), name, ledgerProxy.uri(), node.eventsUri());
+                """.formatted(broker.bootstrapServers(), name, proxy.uri(), node.eventsUri());
         return Uncheck.get(() -> Files.writeString(directory.resolve(name + ".yaml"), yaml));
     }
 

@@ -17,9 +17,11 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /**
  * The Kafka event log that all organizations share. Clients can append to it, consume it in a group, or read it
@@ -34,6 +36,8 @@ public final class EventLog {
      * whether a change has expired does not have to rely on the broker's clock alone.
      */
     private static final Set<String> SENDER_TIMED_TOPICS = Set.of(Topic.PROPOSALS.wire(), Topic.ANSWERS.wire());
+
+    private static final int GROUP_QUERY_MILLIS = 5_000;
 
     private final Vertx vertx;
     private final KafkaSettings settings;
@@ -138,6 +142,20 @@ public final class EventLog {
                             authorizationMonitor)
                     .start(topics);
         });
+    }
+
+    /** Returns the number of consumers in a consumer group. The future fails if Kafka does not respond in time. */
+    public Future<Integer> groupSize(String group) {
+        DescribeConsumerGroupsOptions options = new DescribeConsumerGroupsOptions().timeoutMs(GROUP_QUERY_MILLIS);
+        return KafkaAdmin.with(
+                        vertx,
+                        settings,
+                        admin -> admin.call(client -> client.describeConsumerGroups(List.of(group), options)
+                                .all()))
+                .map(groups -> groups.get(group).members().size())
+                .recover(failure -> failure instanceof GroupIdNotFoundException
+                        ? Future.succeededFuture(0)
+                        : Future.failedFuture(failure));
     }
 
     /**

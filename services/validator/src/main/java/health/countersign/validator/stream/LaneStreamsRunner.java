@@ -39,6 +39,7 @@ public final class LaneStreamsRunner {
     private long timer;
     private boolean closing;
     private boolean restoring;
+    private volatile boolean paused;
 
     private LaneStreamsRunner(
             Vertx vertx,
@@ -90,7 +91,7 @@ public final class LaneStreamsRunner {
     }
 
     private synchronized void startStreams(boolean current) {
-        if (!closing) {
+        if (!closing && !paused) {
             KafkaStreams next = streamsFactory.apply(this::onTruncation);
             if (!current) {
                 LOG.atInfo().log("local lane state is missing or out of date; restoring it from Kafka");
@@ -162,13 +163,27 @@ public final class LaneStreamsRunner {
         return StreamThreadExceptionResponse.REPLACE_THREAD;
     }
 
+    /**
+     * Pauses or resumes lane processing. A paused process leaves the consumer group, so that the other validators take
+     * over its lanes. Call this method from one thread only.
+     */
+    public void setPaused(boolean pause) {
+        if (pause != paused) {
+            paused = pause;
+            LOG.atInfo().log(pause ? "pausing lane processing" : "resuming lane processing");
+            scheduleRestart();
+        }
+    }
+
     private void scheduleRestart() {
         runOrdered(this::restart);
     }
 
     private void restart() {
         current().ifPresent(LaneStreamsRunner::close);
-        startStreams();
+        if (!paused) {
+            startStreams();
+        }
     }
 
     private void runOrdered(Runnable work) {
@@ -187,6 +202,9 @@ public final class LaneStreamsRunner {
 
     /** Returns a future that fails unless this process is currently processing its lanes. */
     public Future<Void> running() {
+        if (paused) {
+            return Future.failedFuture("lane processing is paused until this validator has caught up with the ledger");
+        }
         return isRunning()
                 ? Future.succeededFuture()
                 : Future.failedFuture("lane processing is not running (state: "

@@ -9,6 +9,8 @@ import health.countersign.platform.log.OffsetRange;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,9 +31,11 @@ final class LaneCommitTracker {
     private final Map<String, BatchCommitted> reported = new HashMap<>();
     private final NavigableMap<Long, List<Promise<Void>>> waiting = new TreeMap<>();
     private final CommitEventOutbox outbox;
+    private final LedgerLagDetector lag = new LedgerLagDetector();
     private final String head;
     private boolean sameLog;
     private long seq;
+    private long highestReported;
 
     LaneCommitTracker(Vertx vertx, IncrementalLaneVerifier laneVerifier) {
         this.vertx = vertx;
@@ -85,6 +89,7 @@ final class LaneCommitTracker {
     void onReported(BatchCommitted committed, long offset) {
         long at = committed.position().seq();
         sameLog |= committed.position().transaction().equals(head);
+        highestReported = Math.max(highestReported, at);
         if (at > seq) {
             reported.put(committed.position().transaction(), committed);
         }
@@ -98,6 +103,11 @@ final class LaneCommitTracker {
                 .filter(position -> position.seq() == seq + 1)
                 .map(LedgerTransactionPosition::transaction)
                 .findFirst();
+    }
+
+    /** Returns whether the lane's commits are read from the ledger more than {@code limit} after Kafka reports them. */
+    boolean isBehindKafka(Instant now, Duration limit) {
+        return lag.isBehind(seq, highestReported, now, limit);
     }
 
     /** Verifies the next committed transaction of the lane and queues its outcome events. */

@@ -14,7 +14,6 @@ import health.countersign.ledger.LedgerException.LedgerRefused;
 import health.countersign.ledger.Transaction;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.log.DecodedKafkaRecord;
-import health.countersign.platform.log.EventConsumer;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.EventReader;
 import health.countersign.platform.log.LaneHandler;
@@ -45,9 +44,9 @@ import org.slf4j.LoggerFactory;
  * Posts signed transactions to the ledger, and publishes a Kafka event for each commit.
  *
  * <p>Each lane is owned by one validator process, namely the process that consumes the lane's partition of the {@code
- * batches} topic. Only the owner posts transactions and publishes events for the lane. However, every process follows
- * all lanes on the ledger and in Kafka. When a rebalance gives a lane a new owner, that owner therefore already knows
- * which work remains.
+ * batches} topic. Only the owner starts posting a transaction and publishes the lane's commits. However, every process
+ * follows all lanes on the ledger and in Kafka. When a rebalance gives a lane a new owner, that owner therefore already
+ * knows which work remains.
  */
 public final class LedgerWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerWriter.class);
@@ -64,7 +63,7 @@ public final class LedgerWriter {
     private final Set<Integer> reporting = new HashSet<>();
     private final Set<TransactionSender> senders = ConcurrentHashMap.newKeySet();
     private EventReader reader;
-    private EventConsumer consumer;
+    private WriterGroupMembership membership;
     private LaneFollower follower;
     private long timer;
     private long lostCommitTimer = -1;
@@ -98,10 +97,10 @@ public final class LedgerWriter {
                 .compose(sameLog -> sameLog ? Future.succeededFuture() : resetAndReadOutcomes(group))
                 .compose(v -> {
                     follower = LaneFollower.start(vertx, ledger, followed(), pollInterval);
-                    return log.consume(group, Set.of(Topic.BATCHES), this::write);
+                    membership = new WriterGroupMembership(log, group, this::write);
+                    return membership.join();
                 })
-                .map(started -> {
-                    consumer = started;
+                .map(joined -> {
                     timer = vertx.setPeriodic(REPORT_MILLIS, tick -> report());
                     LostCommitSender lostCommits = new LostCommitSender(log, ledger, lanes);
                     lostCommitTimer =
@@ -181,7 +180,7 @@ public final class LedgerWriter {
      * method runs repeatedly, because the consumer group can reassign lanes at any time.
      */
     private void report() {
-        consumer.lanes().onSuccess(own -> {
+        membership.lanes().onSuccess(own -> {
             assigned.clear();
             own.forEach(lane -> assigned.add(lane.lane()));
             assigned.forEach(this::report);
@@ -277,6 +276,30 @@ public final class LedgerWriter {
         return senders.stream().map(TransactionSender::since).min(Instant::compareTo);
     }
 
+    /** Returns whether a transaction that this process posts has been unresolved for longer than the limit. */
+    public boolean hasOverdueTransaction(Duration limit) {
+        return oldestUnknown()
+                .filter(since -> since.plus(limit).isBefore(clock.instant()))
+                .isPresent();
+    }
+
+    /**
+     * Returns whether this process takes longer than the limit to read from the ledger a commit that Kafka reports.
+     * Call this method regularly, because each call updates the measurement.
+     */
+    public boolean isBehindKafka(Duration limit) {
+        boolean behind = false;
+        for (LaneCommitTracker lane : lanes) {
+            behind |= lane.isBehindKafka(clock.instant(), limit);
+        }
+        return behind;
+    }
+
+    /** Returns this process's membership in the consumer group. It exists once the writer has started. */
+    public WriterGroupMembership membership() {
+        return membership;
+    }
+
     /**
      * Stops all activity. Another process completes any unfinished work.
      *
@@ -289,7 +312,7 @@ public final class LedgerWriter {
             follower.close();
         }
         List.copyOf(senders).forEach(TransactionSender::abandon);
-        Future<Void> consumerClosed = consumer == null ? Future.succeededFuture() : consumer.close();
+        Future<Void> consumerClosed = membership == null ? Future.succeededFuture() : membership.leave();
         Future<Void> read = reader == null ? Future.succeededFuture() : reader.close();
         return Future.join(consumerClosed, read)
                 .<Void>mapEmpty()
