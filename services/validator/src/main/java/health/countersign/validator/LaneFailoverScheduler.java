@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class LaneFailoverScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(LaneFailoverScheduler.class);
 
-    /** How long the ledger may take to commit a transaction, or to show a commit that Kafka has reported. */
+    /** The timeout for committing a transaction, and for reading a commit from the ledger after Kafka reports it. */
     private static final Duration STALL_LIMIT = Duration.ofSeconds(15);
 
     /** The interval between checks is random, so that two stalled validators do not keep leaving at the same time. */
