@@ -3,6 +3,7 @@ package health.countersign.notification;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Promise;
 import io.vertx.core.http.ClientWebSocket;
 import io.vertx.core.http.UpgradeRejectedException;
 import io.vertx.core.http.WebSocket;
@@ -60,7 +61,10 @@ final class RecordingWebSocket {
                 new WebSocketConnectOptions().setHost("127.0.0.1").setPort(port).setURI("/v1/stream" + query);
         headers.forEach(options::putHeader);
         RecordingWebSocket recording = new RecordingWebSocket(fixture.vertx().createWebSocketClient());
-        await(recording.socket.connect(options));
+        // Connect on the event loop, so that an immediate close cannot arrive before the handlers are installed.
+        Promise<WebSocket> connected = Promise.promise();
+        fixture.vertx().runOnContext(v -> recording.socket.connect(options).onComplete(connected));
+        await(connected.future());
         return recording;
     }
 

@@ -5,6 +5,7 @@ import static health.countersign.platform.http.JsonTemplates.json;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.leak.TestCaller.Kind;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -51,8 +52,13 @@ public final class StreamCapture implements AutoCloseable {
      */
     public static StreamCapture open(Vertx vertx, URI notification, TestCaller caller, JsonObject filter) {
         StreamCapture streamCapture = new StreamCapture(vertx, caller);
-        streamCapture.socket(notification, filter).await();
-        streamCapture.events(notification).await();
+        // Connect on the event loop, so that nothing arrives before the handlers are installed.
+        Promise<Void> opened = Promise.promise();
+        vertx.runOnContext(v -> streamCapture
+                .socket(notification, filter)
+                .compose(socket -> streamCapture.events(notification))
+                .onComplete(opened));
+        opened.future().await();
         return streamCapture;
     }
 
