@@ -89,7 +89,8 @@ class MemberPostgresIT extends MemberIT {
     void readModelRestoredFromBackupCatchesUp() throws Exception {
         String card = open(patient);
         String schema = schema("clinic");
-        until(() -> history("clinic", card).getJsonArray("changes").size() == 1);
+        until(() -> section("clinic", card, "identity").size() == 1);
+        assertThat(history("clinic", card).getJsonArray("changes")).hasSize(1);
         consortium.stop("clinic");
         execute(COPY.formatted(schema));
         consortium.start("clinic");
