@@ -3,6 +3,7 @@ package health.countersign.server;
 import static health.countersign.platform.http.JsonTemplates.arrayAt;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.platform.http.JsonTemplates.objectAt;
+import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -103,8 +104,10 @@ class ConsentAndErasureIT extends MemberApiTestBase {
                 .isEmpty();
 
         expect(202, post(OUTSIDE, "/v1/cards/" + one + "/emergency", JsonObject.of("reason", "found unconscious")));
-        until(() -> section(OUTSIDE, other, "medical").size() == 1
-                && read(OUTSIDE, "/v1/cards/" + one).getJsonArray("joined").size() == 2);
+        eventually(() -> {
+            assertThat(arrayAt(read(OUTSIDE, "/v1/cards/" + one), "/joined")).hasSize(2);
+            assertThat(section(OUTSIDE, other, "medical")).hasSize(1);
+        });
 
         JsonObject handover = json("{parties: ?, history: true}", List.of(OWN, "hospital-b", "billing-office"));
         JsonObject accepted = expect(202, post(OWN, "/v1/cards/" + one + "/parties", handover))

@@ -1,7 +1,10 @@
 package health.countersign.server;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.platform.http.JsonTemplates.arrayAt;
 import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.texts;
+import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static health.countersign.server.page.RecordPageDriver.APPROVED;
 import static health.countersign.server.page.RecordPageDriver.VERIFIED;
@@ -367,8 +370,8 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
     }
 
     private void awaitFlag(String organization, String code) {
-        until(() -> read(organization, "/v1/cards/" + card).getJsonArray("flags").stream()
-                .anyMatch(flag -> code.equals(((JsonObject) flag).getString("code"))));
+        eventually(() -> assertThat(texts(arrayAt(read(organization, "/v1/cards/" + card), "/flags"), "code"))
+                .contains(code));
     }
 
     private void open(String organization, String token, String query) {
