@@ -71,7 +71,8 @@ class ConsortiumUpgradeIT {
 
             upgradeOneProgramAtATime();
             assertThat(consortiumStatus()).contains("not enabled", "relocation");
-            consortium.amend("ward", "", "clinic", "lab");
+            // Two signatures are a majority, so the amendment could take effect before a third member signs it.
+            consortium.amend("ward", "", "clinic");
             consortium.awaitVersion("clinic");
             assertThat(consortiumStatus()).doesNotContain("not enabled");
             awaitMoreChanges();
