@@ -21,7 +21,7 @@ class ProjectVersionTest {
         "helm/countersign/Chart.yaml, ^version: (.*)",
         "helm/countersign/Chart.yaml, ^appVersion: (.*)",
         "services/Dockerfile, ^ARG VERSION=(.*)",
-        "common/client/README.md, <version>(.*)</version>"
+        "common/client/README.md, countersign-client</artifactId>\\s*<version>(.*)</version>"
     })
     void fileStatesTheVersionOfThePom(String file, String pattern) throws IOException {
         String version = find("pom.xml", "^  <version>(.*)</version>").get(0);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A standalone Maven project, generated from the example in the Java client's README. The project builds without
@@ -34,9 +35,7 @@ record ClientExampleProject(Path directory) {
               <properties>
                 <maven.compiler.release>17</maven.compiler.release>
               </properties>
-              <dependencies>
             %s
-              </dependencies>
             </project>
             """;
 
@@ -124,13 +123,23 @@ record ClientExampleProject(Path directory) {
         return "org.apache.maven.plugins:%s:%s".formatted(name, version.group(1));
     }
 
+    /** Returns the file names of the libraries that Maven resolved for the project. */
+    List<String> libraries() throws IOException {
+        return Stream.of(classPath().split(File.pathSeparator))
+                .map(library -> Path.of(library).getFileName().toString())
+                .toList();
+    }
+
+    private String classPath() throws IOException {
+        return Files.readString(directory.resolve("classpath")).strip();
+    }
+
     /** Runs the example with only the client's own dependencies, and returns its output. */
     String run(String... arguments) throws IOException, InterruptedException {
-        String libraries = Files.readString(directory.resolve("classpath")).strip();
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
-                directory.resolve("target/classes") + File.pathSeparator + libraries,
+                directory.resolve("target/classes") + File.pathSeparator + classPath(),
                 "Example"));
         command.addAll(List.of(arguments));
         return run(command);

@@ -23,6 +23,16 @@ class PartnerProjectIT {
     private Path directory;
 
     @Test
+    void partnerGetsTheLibraryVersionsThatThisBuildTests() throws Exception {
+        String testedClassPath = System.getProperty("java.class.path");
+
+        assertThat(ClientExampleProject.build(directory).libraries())
+                .isNotEmpty()
+                .filteredOn(library -> !testedClassPath.contains(library))
+                .isEmpty();
+    }
+
+    @Test
     void aPartnerSubmitsReadsSearchesAndFollowsWithTheClientAlone() throws Exception {
         LogConfigurator.quiet(false);
         ClientExampleProject partner = ClientExampleProject.build(directory.resolve("partner"));
