@@ -6,6 +6,7 @@ import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
+import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.proof.IndependentVerifier;
@@ -29,6 +30,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -138,6 +140,45 @@ class ReleasedDataIT {
             stored.storedPackIsValid();
             eventually(() -> run(files, "consortium", "rebuild-ledger", "--check"));
             stored.hospitalWritesWithItsRotatedKeys();
+            assertThat(run(files, "verify")).endsWith("verified");
+        }
+    }
+
+    @Test
+    void everythingThatRelease41ea2709StoredIsReadable() throws Exception {
+        ConsortiumDirectoryLayout files = unpack("data-41ea2709.tgz");
+
+        try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
+                DemoClientSession demoSession = new DemoClientSession(files)) {
+            assertThat(local.addresses().services()).hasSize(5);
+            Release41ea2709Assertions stored = new Release41ea2709Assertions(files, demoSession.clients());
+            stored.servicesServeAllRecords();
+            stored.gatewaysContinueWithTheirJournals();
+            stored.storedPackIsValid();
+            stored.newChangesCommitUnderTheStoredRestrictions();
+            assertThat(run(files, "verify")).endsWith("verified");
+        }
+    }
+
+    @Test
+    void backupOfRelease41ea2709RestoresALostOrganization() throws Exception {
+        ConsortiumDirectoryLayout files = unpack("data-41ea2709.tgz");
+        PathUtils.deleteDirectory(files.organization(HOSPITAL));
+
+        CommandResult.runAt(
+                        files.directory(),
+                        "restore @backups/hospital-a-20261231T101812Z.age --identity @backup.identity"
+                                + " --into @organizations/hospital-a")
+                .is(ExitCode.OK, "restored the read model", "restored the access audit log up to row 156");
+
+        try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
+                DemoClientSession demoSession = new DemoClientSession(files)) {
+            assertThat(local.addresses().services()).containsKey(HOSPITAL);
+            Release41ea2709Assertions stored = new Release41ea2709Assertions(files, demoSession.clients());
+            stored.servicesServeAllRecords();
+            stored.newChangesCommitUnderTheStoredRestrictions();
+            CommandResult.runAt(files.organization(HOSPITAL), "reads verify @medical.yaml")
+                    .ok();
             assertThat(run(files, "verify")).endsWith("verified");
         }
     }
