@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the upgrade steps of docs/how-to/operations.md for a consortium that release 0.3.0 has founded. All three
- * organizations submit changes throughout, and one subscriber follows the event stream.
+ * Follows the upgrade steps of docs/how-to/operations.md for a consortium that an earlier release has founded. All
+ * three organizations submit changes throughout, and one subscriber follows the event stream.
  */
 @LongRunning
 class ConsortiumUpgradeIT {
@@ -55,11 +55,21 @@ class ConsortiumUpgradeIT {
     }
 
     @Test
-    void upgradeUnderLoadLosesNothingAndOldClientsKeepWorking() throws Exception {
+    void upgradeFrom030UnderLoadLosesNothingAndOldClientsKeepWorking() throws Exception {
+        upgradeUnderLoad("9781805c", this::enableNewFeatures);
+    }
+
+    /** Release 0.4.0 has all of today's protocol features, so its upgrade needs no amendment. */
+    @Test
+    void upgradeFrom040UnderLoadLosesNothingAndOldClientsKeepWorking() throws Exception {
+        upgradeUnderLoad("41ea2709", () -> {});
+    }
+
+    private void upgradeUnderLoad(String commit, Runnable afterLastUpgrade) throws Exception {
         LogConfigurator.quiet(false);
         try (ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
                 MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure);
-                EarlierRelease earlier = new EarlierRelease("9781805c")) {
+                EarlierRelease earlier = new EarlierRelease(commit)) {
             consortium = founded;
             release = earlier;
             rollout = new UpgradeRollout(consortium, release);
@@ -70,10 +80,7 @@ class ConsortiumUpgradeIT {
             release.succeed(root, export("before.zip", infrastructure));
 
             upgradeOneProgramAtATime();
-            assertThat(consortiumStatus()).contains("not enabled", "relocation");
-            // Two signatures are a majority, so the amendment could take effect before a third member signs it.
-            consortium.amend("ward", "", "clinic");
-            consortium.awaitVersion("clinic");
+            afterLastUpgrade.run();
             assertThat(consortiumStatus()).doesNotContain("not enabled");
             awaitMoreChanges();
 
@@ -93,6 +100,13 @@ class ConsortiumUpgradeIT {
                 root, "consortium agree @ward/amendment.json --dir @%s --fingerprint %s".formatted(id, fingerprint)));
         consortium.awaitNextVersion();
         FOUNDERS.forEach(consortium::awaitVersion);
+    }
+
+    private void enableNewFeatures() {
+        assertThat(consortiumStatus()).contains("not enabled", "relocation");
+        // Two signatures are a majority, so the amendment could take effect before a third member signs it.
+        consortium.amend("ward", "", "clinic");
+        consortium.awaitVersion("clinic");
     }
 
     private void startLoad() {

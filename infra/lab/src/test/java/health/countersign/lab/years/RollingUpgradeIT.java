@@ -12,13 +12,14 @@ import health.countersign.processes.DetachedProcess;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a consortium whose clinic upgrades last from the release that preceded restrictions on sharing. */
+/** Tests a consortium whose clinic upgrades last, and meanwhile works with members on the current release. */
 @LongRunning
 class RollingUpgradeIT {
 
@@ -30,18 +31,15 @@ class RollingUpgradeIT {
     private MemberApiDriver lab;
     private MemberApiDriver clinic;
 
+    /** Release 0.3.0 preceded restrictions on sharing. */
     @Test
     void bothReleasesWorkTogetherAndARecordedDenialIsEnforcedAfterTheUpgrade() throws Exception {
         LogConfigurator.quiet(false);
         try (ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
                 MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure);
                 EarlierRelease release = new EarlierRelease("9781805c")) {
-            consortium = founded;
-            consortium.found("billing", "insurance");
+            found(founded);
             consortium.removePrivacySetting("clinic");
-            ward = consortium.driver("ward");
-            lab = consortium.driver("lab");
-            clinic = consortium.driver("clinic");
             DetachedProcess old = release.downgrade(consortium, "clinic");
             DetachedProcess validator = release.start(consortium, "clinic", LabProgramKind.VALIDATOR);
             enableFeaturesOf(release);
@@ -49,8 +47,7 @@ class RollingUpgradeIT {
             Card shared = countersignInBothDirections();
             openInEmergencies(shared);
             Card denied = recordDenial();
-            List<ClaimLifeCycleScenario> claims = List.of(
-                    ClaimLifeCycleScenario.run(clinic, ward, ward), ClaimLifeCycleScenario.run(ward, clinic, ward));
+            List<ClaimLifeCycleScenario> claims = billInBothDirections();
 
             String second = consortium.propose("ward", "").fingerprint();
             String signing = "consortium agree @ward/amendment.json --dir @clinic --fingerprint " + second;
@@ -61,10 +58,38 @@ class RollingUpgradeIT {
             consortium.awaitNextVersion();
 
             assertClinicIsExcluded(denied);
-            claims.forEach(scenario -> List.of(clinic, ward).forEach(scenario::assertFinalStates));
-            ward.awaitEntries(shared, clinic.addObservation(shared));
-            consortium.succeed("verify --consortium @lab/consortium.json --ledger " + infrastructure.ledger());
+            assertClinicWorksAfterUpgrade(shared, claims, infrastructure);
         }
+    }
+
+    @Test
+    void release040WorksWithTheCurrentRelease() throws Exception {
+        LogConfigurator.quiet(false);
+        try (ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
+                MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure);
+                EarlierRelease release = new EarlierRelease("41ea2709")) {
+            found(founded);
+            DetachedProcess old = release.downgrade(consortium, "clinic");
+            DetachedProcess validator = release.start(consortium, "clinic", LabProgramKind.VALIDATOR);
+            enableFeaturesOf(release);
+
+            Card shared = countersignInBothDirections();
+            openInEmergencies(shared);
+            List<ClaimLifeCycleScenario> claims = billInBothDirections();
+
+            validator.terminate(MultiHostConsortium.TIMEOUT);
+            consortium.upgrade("clinic", old);
+
+            assertClinicWorksAfterUpgrade(shared, claims, infrastructure);
+        }
+    }
+
+    private void found(MultiHostConsortium founded) throws IOException {
+        consortium = founded;
+        consortium.found("billing", "insurance");
+        ward = consortium.driver("ward");
+        lab = consortium.driver("lab");
+        clinic = consortium.driver("clinic");
     }
 
     private void enableFeaturesOf(EarlierRelease release) {
@@ -99,6 +124,18 @@ class RollingUpgradeIT {
         entry = lab.addObservation(withoutWard);
         ward.requestEmergencyAccess(withoutWard);
         ward.awaitEntries(withoutWard, entry);
+    }
+
+    /** Has each release bill the other. */
+    private List<ClaimLifeCycleScenario> billInBothDirections() {
+        return List.of(ClaimLifeCycleScenario.run(clinic, ward, ward), ClaimLifeCycleScenario.run(ward, clinic, ward));
+    }
+
+    private void assertClinicWorksAfterUpgrade(
+            Card shared, List<ClaimLifeCycleScenario> claims, ScenarioInfrastructure infrastructure) {
+        claims.forEach(scenario -> List.of(clinic, ward).forEach(scenario::assertFinalStates));
+        ward.awaitEntries(shared, clinic.addObservation(shared));
+        consortium.succeed("verify --consortium @lab/consortium.json --ledger " + infrastructure.ledger());
     }
 
     /** Returns a card with a Consent that denies access to the clinic, but is not enforced yet. */
