@@ -87,9 +87,11 @@ public final class GatewayVerticle extends VerticleBase {
         stopActions.push(journal::close);
         MemberServiceConnection service = new MemberServiceConnection(
                 vertx,
-                settings.service(),
-                settings.organization(),
-                settings.auth().outbound().orElseThrow(),
+                new MemberServiceConnection.Target(
+                        settings.service(),
+                        settings.organization(),
+                        settings.auth().outbound().orElseThrow()),
+                settings.delivery(),
                 platform.clock(),
                 tracer);
         stopActions.push(service::close);

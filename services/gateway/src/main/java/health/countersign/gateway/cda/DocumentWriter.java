@@ -14,6 +14,7 @@ import health.countersign.gateway.hl7v2.map.ListedEntryStatus;
 import health.countersign.gateway.hl7v2.map.PatientResourceUpdates;
 import health.countersign.gateway.hl7v2.map.ResourceUpdate;
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -222,16 +223,17 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
 
     /** Returns the patient's entries and the Provenance of their current versions, keyed by {@code Type/id}. */
     private Future<Map<String, ObjectNode>> findEntries(String patient) {
-        List<Future<List<ObjectNode>>> searches = Stream.of(EntryKind.values())
+        List<String> types = Stream.of(EntryKind.values())
                 .flatMap(kind -> kind.resourceTypes().stream())
                 .distinct()
-                .map(type -> fhir.search(type, Map.of("patient", patient, "_revinclude", "Provenance:target")))
                 .toList();
-        return Future.all(searches).map(all -> {
-            Map<String, ObjectNode> stored = new LinkedHashMap<>();
-            searches.forEach(search -> search.result().forEach(resource -> stored.put(path(resource), resource)));
-            return stored;
-        });
+        Map<String, String> parameters = Map.of("patient", patient, "_revinclude", "Provenance:target");
+        return SequentialFutures.map(types, type -> fhir.search(type, parameters))
+                .map(results -> {
+                    Map<String, ObjectNode> stored = new LinkedHashMap<>();
+                    results.forEach(found -> found.forEach(resource -> stored.put(path(resource), resource)));
+                    return stored;
+                });
     }
 
     private static <T> Future<DeliveryResult> inChunks(List<T> items, Function<List<T>, Future<DeliveryResult>> send) {

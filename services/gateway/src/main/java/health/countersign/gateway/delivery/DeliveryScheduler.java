@@ -1,6 +1,5 @@
 package health.countersign.gateway.delivery;
 
-import health.countersign.domain.Backoff;
 import health.countersign.gateway.journal.DeliveryAttempt;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
@@ -32,8 +31,6 @@ import org.slf4j.LoggerFactory;
 
 /** Delivers the gateway's stored messages when they are due, and erases old ones. Confined to one event loop. */
 public final class DeliveryScheduler {
-    private static final Backoff BACKOFF_SECONDS = Backoff.doubling(1, 1 << 20);
-    private static final Duration MAX_OUTAGE_BACKOFF = Duration.ofSeconds(10);
     private static final long TICK_MILLIS = 500;
     private static final long MAINTENANCE_MILLIS = 15_000;
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryScheduler.class);
@@ -44,7 +41,10 @@ public final class DeliveryScheduler {
     private final MemberServiceConnection service;
     private final DeliverySettings settings;
     private final InstantSource clock;
+    private final ProposalClient proposalClient;
     private final WithdrawalService withdrawals;
+    private final OverloadThrottle throttle;
+    private final DeliveryRotation rotation = new DeliveryRotation();
     private final Map<String, Future<Void>> inFlight = new HashMap<>();
 
     /** The ids of the messages for which one operation is waiting for another to end. */
@@ -82,7 +82,9 @@ public final class DeliveryScheduler {
         this.service = service;
         this.settings = settings;
         this.clock = platform.clock();
-        this.withdrawals = new WithdrawalService(journal, new ProposalClient(service), clock);
+        this.proposalClient = new ProposalClient(service);
+        this.withdrawals = new WithdrawalService(journal, proposalClient, clock);
+        this.throttle = service.throttle();
         this.backlog = new BacklogMetrics(journal, platform);
     }
 
@@ -106,7 +108,7 @@ public final class DeliveryScheduler {
     void poll() {
         if (polling) {
             pollAgain = true;
-        } else if (!stopped && !paused && inFlight.size() < settings.parallel()) {
+        } else if (!paused && hasCapacity()) {
             polling = true;
             pollAgain = false;
             // Remember which messages are being delivered before querying for due messages. If one of these deliveries
@@ -114,12 +116,10 @@ public final class DeliveryScheduler {
             // messages prevents a second delivery.
             Set<String> busy = Set.copyOf(inFlight.keySet());
             journal.due(saturatedFormats(), settings.parallel()).onComplete(due -> {
-                if (due.succeeded() && !stopped) {
-                    due.result().stream()
-                            .filter(message -> !busy.contains(message.id()) && !inFlight.containsKey(message.id()))
-                            .limit(Math.max(0, settings.parallel() - inFlight.size()))
-                            .toList()
-                            .forEach(this::startDelivery);
+                if (due.succeeded()) {
+                    startDeliveries(due.result().stream()
+                            .filter(message -> !busy.contains(message.id()))
+                            .toList());
                 }
                 polling = false;
                 if (pollAgain) {
@@ -129,15 +129,36 @@ public final class DeliveryScheduler {
         }
     }
 
-    private void startDelivery(JournalEntry message) {
-        if (saturatedFormats().contains(message.format())) {
-            pollAgain = true;
-            return;
+    private boolean hasCapacity() {
+        return !stopped && inFlight.size() < settings.parallel() && throttle.hasCapacity();
+    }
+
+    private void startDeliveries(List<JournalEntry> due) {
+        List<JournalEntry> remaining = new ArrayList<>(due);
+        while (hasCapacity()) {
+            List<String> saturated = saturatedFormats();
+            Optional<JournalEntry> next = rotation.next(remaining.stream()
+                    .filter(message -> !inFlight.containsKey(message.id()) && !saturated.contains(message.format()))
+                    .toList());
+            if (next.isEmpty()) {
+                // Messages of a format that has just become saturated may have crowded others out of the query result.
+                pollAgain |= remaining.stream().anyMatch(message -> saturated.contains(message.format()));
+                return;
+            }
+            remaining.remove(next.get());
+            startDelivery(next.get());
         }
+    }
+
+    private void startDelivery(JournalEntry message) {
         byFormat.merge(message.format(), 1, Integer::sum);
+        Runnable release = throttle.begin();
         exclusively(
                 message.id(),
-                () -> deliver(message.id()).andThen(ended -> byFormat.merge(message.format(), -1, Integer::sum)));
+                () -> deliver(message.id()).andThen(ended -> {
+                    byFormat.merge(message.format(), -1, Integer::sum);
+                    release.run();
+                }));
     }
 
     /**
@@ -194,12 +215,14 @@ public final class DeliveryScheduler {
             if (stored.isPresent() && stored.get().phase() == MessageProposals.Phase.WITHDRAWING) {
                 return withdrawals
                         .resume(message, stored.get())
-                        .compose(next ->
-                                recordAttempt(message, content, next.result(), next.proposals(), maxOutageBackoff()));
+                        .compose(next -> recordAttempt(
+                                message, content, next.result(), next.proposals(), settings.maxOutageBackoff()));
             }
             ProposalTracker tracker =
                     new ProposalTracker(journal, message, stored, clock, () -> contended.contains(message.id()));
-            return attempt(message, content, tracker)
+            return checkUndecided(message, stored)
+                    .compose(undecided ->
+                            undecided.map(Future::succeededFuture).orElseGet(() -> attempt(message, content, tracker)))
                     .compose(
                             result -> recordAttempt(
                                     message,
@@ -209,6 +232,18 @@ public final class DeliveryScheduler {
                                     settings.longestPause()),
                             failure -> handleFailure(message, content, failure, tracker.afterFailure()));
         });
+    }
+
+    /**
+     * Returns the result for a waiting message if a change from an earlier attempt is still undecided. Another attempt
+     * would repeat all searches and writes, only to wait for the same change.
+     */
+    private Future<Optional<DeliveryResult>> checkUndecided(JournalEntry message, Optional<MessageProposals> stored) {
+        List<String> changes = stored.filter(proposals ->
+                        message.state() == MessageState.WAITING && proposals.phase() == MessageProposals.Phase.OPEN)
+                .map(MessageProposals::changes)
+                .orElse(List.of());
+        return proposalClient.findUndecided(changes).map(reason -> reason.map(DeliveryResult::waiting));
     }
 
     private Optional<MessageFormatHandler> format(JournalEntry message) {
@@ -245,7 +280,11 @@ public final class DeliveryScheduler {
         if (failure instanceof UnavailableException || failure instanceof JournalException) {
             paused = true;
             return recordAttempt(
-                    message, content, DeliveryResult.waiting(failure.getMessage()), proposals, maxOutageBackoff());
+                    message,
+                    content,
+                    DeliveryResult.waiting(failure.getMessage()),
+                    proposals,
+                    settings.maxOutageBackoff());
         }
         // Do not log the exception's text, because it might quote the HL7 v2 or X12 message.
         LOG.atError()
@@ -273,7 +312,7 @@ public final class DeliveryScheduler {
                     .log("the gateway could not deliver a message and will not retry it;"
                             + " see GET /v1/messages for the reason");
         }
-        Duration backoff = min(Duration.ofSeconds(BACKOFF_SECONDS.delay(message.tries())), maxBackoff);
+        Duration backoff = OverloadThrottle.backoff(message.tries(), maxBackoff);
         UndeliveredReason reason = new UndeliveredReason(outcome.reason(), outcome.codes());
         return journal.recordAttempt(
                 message,
@@ -286,14 +325,6 @@ public final class DeliveryScheduler {
                         outcome.warnings(),
                         proposals),
                 format(message).flatMap(format -> format.notice(message, content, outcome.state(), reason)));
-    }
-
-    private Duration maxOutageBackoff() {
-        return min(MAX_OUTAGE_BACKOFF, settings.longestPause());
-    }
-
-    private static Duration min(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
     }
 
     private void runMaintenance() {

@@ -12,6 +12,8 @@ import java.time.Duration;
  */
 public record DeliverySettings(
         @Default("16") int parallel, @Default("1m") Duration longestPause) {
+    private static final Duration MAX_OUTAGE_BACKOFF = Duration.ofSeconds(10);
+
     public DeliverySettings {
         if (parallel < 1 || parallel > 32) {
             throw new IllegalArgumentException("'parallel' must be between 1 and 32");
@@ -19,5 +21,10 @@ public record DeliverySettings(
         if (longestPause.isZero()) {
             throw new IllegalArgumentException("'longest-pause' must be positive");
         }
+    }
+
+    /** Returns the maximum backoff while the organization's service is unavailable or overloaded. */
+    Duration maxOutageBackoff() {
+        return longestPause.compareTo(MAX_OUTAGE_BACKOFF) < 0 ? longestPause : MAX_OUTAGE_BACKOFF;
     }
 }

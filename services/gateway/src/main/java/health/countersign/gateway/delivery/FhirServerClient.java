@@ -27,7 +27,7 @@ final class FhirServerClient implements FhirServer {
     /**
      * The maximum number of times that the gateway sends the same Bundle while it waits for other organizations to
      * review the Bundle. Resending creates no duplicates, because the server just resumes waiting for the review that
-     * is already under way.
+     * is already under way. After any other timeout the server may still be working, so the gateway backs off.
      */
     private static final int MAX_SENDS = 3;
 
@@ -162,7 +162,7 @@ final class FhirServerClient implements FhirServer {
             path += (reason.isEmpty() ? "?" : "&") + "registration=new";
         }
         return post(path, bytes).compose(reply -> {
-            boolean undecided = reply.status() == 504
+            boolean undecided = reply.isUndecided()
                     || reply.body()
                             .path("entry")
                             .valueStream()
@@ -170,7 +170,7 @@ final class FhirServerClient implements FhirServer {
             return undecided
                             && sends > 1
                             && tracker.filter(ProposalTracker::isUserWaiting).isEmpty()
-                    ? write(bundle, bytes, sends - 1)
+                    ? service.awaitRetryAfter(reply).compose(waited -> write(bundle, bytes, sends - 1))
                     : Future.succeededFuture(outcome(bundle, reply));
         });
     }

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -37,6 +38,7 @@ public final class MemberServiceConnection {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final int MAX_BYTES = 64 * 1024 * 1024;
 
+    private static final long MAX_RETRY_AFTER_SECONDS = 300;
     private static final int MAX_SENDER_LENGTH = 200;
     private static final Pattern NOT_PRINTABLE = Pattern.compile("[^ -~]+");
 
@@ -46,32 +48,65 @@ public final class MemberServiceConnection {
     private final OutboundTokenProvider tokens;
     private final BoundedHttpClient client;
     private final Tracer tracer;
+    private final OverloadThrottle throttle;
     private boolean reachable = true;
 
     /**
      * An HTTP response. The body is empty if the response is not a JSON object, and {@code contentLocation} is empty if
-     * the response lacks that header.
+     * the response lacks that header. Likewise, {@code retryAfter} is zero without a {@code Retry-After} in seconds.
      */
-    record Reply(int status, ObjectNode body, String contentLocation) {
+    record Reply(int status, ObjectNode body, String contentLocation, Duration retryAfter) {
         static Reply of(BoundedHttpClient.Reply reply) {
             String location = reply.headers().get("content-location");
-            return new Reply(reply.status(), json(reply.body()), location == null ? "" : location);
+            String seconds = String.valueOf(reply.headers().get("retry-after"));
+            return new Reply(
+                    reply.status(),
+                    json(reply.body()),
+                    location == null ? "" : location,
+                    Duration.ofSeconds(
+                            seconds.matches("\\d{1,9}")
+                                    ? Math.min(Long.parseLong(seconds), MAX_RETRY_AFTER_SECONDS)
+                                    : 0));
+        }
+
+        /** Returns whether the service has stored the request's change, and has stopped waiting for its outcome. */
+        boolean isUndecided() {
+            return status == 504 && !contentLocation.isEmpty();
+        }
+
+        private boolean showsOverload() {
+            return status == 429 || status == 503 || (status == 504 && !isUndecided());
         }
     }
 
+    /** The address of an organization's service, and the settings with which the gateway obtains its access tokens. */
+    public record Target(URI address, OrganizationId organization, PeerServiceCallSettings tokens) {}
+
     public MemberServiceConnection(
-            Vertx vertx,
-            URI address,
-            OrganizationId self,
-            PeerServiceCallSettings tokens,
-            InstantSource clock,
-            Tracer tracer) {
+            Vertx vertx, Target target, DeliverySettings delivery, InstantSource clock, Tracer tracer) {
         this.vertx = vertx;
-        this.address = address.toString().replaceAll("/+$", "");
-        this.self = self;
+        this.address = target.address().toString().replaceAll("/+$", "");
+        this.self = target.organization();
         this.tracer = tracer;
-        this.tokens = new OutboundTokenProvider(vertx, tokens, self, clock, "cards:read cards:write");
+        this.tokens = new OutboundTokenProvider(vertx, target.tokens(), self, clock, "cards:read cards:write");
         this.client = new BoundedHttpClient(vertx, TIMEOUT, MAX_BYTES);
+        this.throttle = new OverloadThrottle(delivery, clock);
+    }
+
+    OverloadThrottle throttle() {
+        return throttle;
+    }
+
+    /** Returns how long background work should still wait because the service is overloaded, or zero. */
+    public Duration overloadPause() {
+        return throttle.remainingPause();
+    }
+
+    /** Completes when the time in a response's {@code Retry-After} header has passed. */
+    Future<Void> awaitRetryAfter(Reply reply) {
+        return reply.retryAfter().isZero()
+                ? Future.succeededFuture()
+                : vertx.timer(reply.retryAfter().toMillis());
     }
 
     /** Returns a FHIR client for requests that are unrelated to the delivery of a particular HL7 v2 or X12 message. */
@@ -174,9 +209,7 @@ public final class MemberServiceConnection {
         return tokens.tokenFor(self)
                 .recover(
                         failure -> unavailable("The gateway failed to obtain an access token: " + failure.getMessage()))
-                .compose(token -> request.apply(token)
-                        .recover(failure ->
-                                unavailable("The organization's service is unavailable: " + failure.getMessage())))
+                .compose(token -> request.apply(token).recover(this::handleMissingResponse))
                 .compose(reply -> {
                     if (reply.status() == 401) {
                         tokens.invalidate(self);
@@ -184,7 +217,19 @@ public final class MemberServiceConnection {
                     }
                     return vertx.executeBlocking(() -> Reply.of(reply), false);
                 })
-                .andThen(done -> reachable = done.succeeded());
+                .andThen(done -> {
+                    reachable = done.succeeded();
+                    if (done.succeeded() && done.result().showsOverload()) {
+                        throttle.recordOverload(done.result().retryAfter());
+                    }
+                });
+    }
+
+    private <T> Future<T> handleMissingResponse(Throwable failure) {
+        if (failure instanceof TimeoutException) {
+            throttle.recordOverload(Duration.ZERO);
+        }
+        return unavailable("The organization's service is unavailable: " + failure.getMessage());
     }
 
     private static <T> Future<T> unavailable(String reason) {

@@ -2,12 +2,14 @@ package health.countersign.gateway.delivery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.gateway.delivery.MemberServiceConnection.Reply;
+import health.countersign.gateway.journal.UndeliveredReason;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds and withdraws changes at the organization's service. Futures fail with {@link UnavailableException} if the
+ * Finds, follows and withdraws changes at the organization's service. Futures fail with {@link UnavailableException} if the
  * outcome cannot be determined now.
  */
 record ProposalClient(MemberServiceConnection service) {
@@ -32,6 +34,38 @@ record ProposalClient(MemberServiceConnection service) {
                         .valueStream()
                         .map(report -> report.path("change").asText())
                         .toList());
+    }
+
+    /**
+     * Returns the reason to keep waiting if one of the changes has no final outcome. The route that this method polls
+     * is not recorded in the access audit log.
+     *
+     * @param changes the ids of the changes, oldest first
+     */
+    Future<Optional<UndeliveredReason>> findUndecided(List<String> changes) {
+        if (changes.isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        int last = changes.size() - 1;
+        return service.get(PATH + changes.get(last) + "/signatures").compose(reply -> {
+            if (reply.status() >= 500) {
+                throw new UnavailableException("The organization's service returned HTTP " + reply.status() + ".");
+            }
+            return reply.status() == 200 && !reply.body().path("final").asBoolean(true)
+                    ? Future.succeededFuture(Optional.of(describeUndecided(reply.body())))
+                    : findUndecided(changes.subList(0, last));
+        });
+    }
+
+    private static UndeliveredReason describeUndecided(JsonNode signatures) {
+        List<String> awaited =
+                signatures.path("awaiting").valueStream().map(JsonNode::asText).toList();
+        return UndeliveredReason.of(
+                "undecided",
+                awaited.isEmpty()
+                        ? "The change has no final outcome yet."
+                        : "The change is waiting for other organizations to approve or refuse it (%s)."
+                                .formatted(String.join(", ", awaited)));
     }
 
     /** Requests the withdrawal of a change, and returns the outcome that the change's status report then shows. */

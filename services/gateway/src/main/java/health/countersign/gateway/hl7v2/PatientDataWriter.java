@@ -8,6 +8,7 @@ import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.hl7v2.map.PatientResourceUpdates;
 import health.countersign.gateway.hl7v2.map.ResourceUpdate;
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -177,14 +179,14 @@ public record PatientDataWriter(
     }
 
     /**
-     * Searches among the patient's resources.
+     * Searches among the patient's resources. The searches run one at a time, so that none outlives a failed attempt.
      *
      * @param wanted the values to search for, by resource type and search parameter
      * @param withAuthors the resource types for which to also return the Provenance of each current version
      */
     private Future<List<ObjectNode>> search(
             String patient, Map<List<String>, Set<String>> wanted, Set<String> withAuthors) {
-        List<Future<List<ObjectNode>>> searches = new ArrayList<>();
+        List<Supplier<Future<List<ObjectNode>>>> searches = new ArrayList<>();
         wanted.forEach((search, values) -> {
             List<String> all = List.copyOf(values);
             for (int from = 0; from < all.size(); from += IDS_PER_SEARCH) {
@@ -194,13 +196,11 @@ public record PatientDataWriter(
                 if (withAuthors.contains(search.get(0))) {
                     parameters.put("_revinclude", "Provenance:target");
                 }
-                searches.add(fhir.search(search.get(0), parameters));
+                searches.add(() -> fhir.search(search.get(0), parameters));
             }
         });
-        return Future.all(searches)
-                .map(done -> searches.stream()
-                        .flatMap(search -> search.result().stream())
-                        .toList());
+        return SequentialFutures.map(searches, Supplier::get)
+                .map(results -> results.stream().flatMap(List::stream).toList());
     }
 
     /**

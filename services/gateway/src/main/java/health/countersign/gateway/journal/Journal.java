@@ -168,14 +168,16 @@ public final class Journal {
     /**
      * Returns the messages that are ready for a delivery attempt. A message is ready once its retry delay has elapsed
      * and no earlier message about the same patient blocks it.
+     *
+     * @param limit the maximum number of waiting messages, and also of queued messages
      */
     public Future<List<JournalEntry>> due(List<String> exceptFormats, int limit) {
-        String condition =
-                "state IN ('queued', 'waiting') AND due <= ?" + " AND format <> ?".repeat(exceptFormats.size())
-                        + " AND NOT EXISTS (" + EARLIER_HOLDS + "messages.place) ORDER BY due, place LIMIT " + limit;
-        return run(() -> messages.where(
-                condition,
-                Stream.concat(Stream.of(clock.millis()), exceptFormats.stream()).toArray()));
+        String condition = "state = ? AND due <= ?" + " AND format <> ?".repeat(exceptFormats.size())
+                + " AND NOT EXISTS (" + EARLIER_HOLDS + "messages.place) ORDER BY due, place LIMIT " + limit;
+        return run(() -> Stream.of(MessageState.WAITING, MessageState.QUEUED)
+                .map(state -> Stream.concat(Stream.of(state.wire(), clock.millis()), exceptFormats.stream()))
+                .flatMap(values -> messages.where(condition, values.toArray()).stream())
+                .toList());
     }
 
     /**

@@ -35,6 +35,7 @@ final class StubProposals {
         router.post("/fhir").handler(this::propose);
         router.get("/v1/trace/:text").handler(this::trace);
         router.get("/v1/proposals/:change").handler(this::report);
+        router.get("/v1/proposals/:change/signatures").handler(this::signatures);
         router.delete("/v1/proposals/:change").handler(this::withdraw);
     }
 
@@ -92,6 +93,15 @@ final class StubProposals {
                 state.equals("withdrawn")
                         ? JsonObject.of("state", "rejected", "final", true, "outcome", JsonObject.of("code", state))
                         : JsonObject.of("state", state, "final", state.equals("committed")));
+    }
+
+    private void signatures(RoutingContext context) {
+        String state = state(context).get();
+        context.json(JsonObject.of(
+                "final",
+                state.matches("committed|withdrawn"),
+                "awaiting",
+                state.equals("pending") ? List.of("hospital-b") : List.of()));
     }
 
     private void withdraw(RoutingContext context) {

@@ -7,6 +7,7 @@ import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.settings.Settings;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -53,6 +54,9 @@ final class StubService {
     /** The organization that wrote the current version of a resource, by its path. The default is hospital-a. */
     final Map<String, String> authors = new ConcurrentHashMap<>();
 
+    /** Sees each request first. It can respond itself, or pass the request on now or later. */
+    final AtomicReference<Handler<RoutingContext>> interceptor = new AtomicReference<>(RoutingContext::next);
+
     private final Set<String> erased = ConcurrentHashMap.newKeySet();
 
     StubService(Vertx vertx) {
@@ -61,7 +65,7 @@ final class StubService {
             if (unavailable.get()) {
                 context.request().connection().close();
             } else {
-                context.next();
+                interceptor.get().handle(context);
             }
         });
         router.post("/fhir/:type/_search").handler(this::search);

@@ -118,7 +118,9 @@ public final class OutboundFeed {
                     }
                     failing = done.failed();
                     if (!stopped) {
-                        context.vertx().setTimer(failing ? RETRY_MILLIS : 1, again -> follow());
+                        long pause = Math.max(
+                                RETRY_MILLIS, context.service().overloadPause().toMillis());
+                        context.vertx().setTimer(failing ? pause : 1, again -> follow());
                     }
                 });
     }
