@@ -18,9 +18,7 @@ import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
 import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -47,7 +45,11 @@ public final class MissingDataRecoveryService {
     private final Reviewer reviewer;
     private final Function<ErasureReceipt, Future<Void>> receipts;
     private final MissingContentRequestScheduler keyRequests;
-    private final Map<KeyRequestRecordKey, Long> responseTimers = new HashMap<>();
+    private final KeyResponseQueue keyResponses;
+
+    /** The responses with restricted changes. Every holder sends them, so another's response does not cancel them. */
+    private final KeyResponseQueue restrictedResponses;
+
     private String group;
     private BooleanSupplier caughtUp;
     private Future<?> polling = Future.succeededFuture();
@@ -72,6 +74,8 @@ public final class MissingDataRecoveryService {
         this.log = memberContext.log().optionalView();
         this.reviewer = reviewer;
         this.keyRequests = new MissingContentRequestScheduler(self);
+        this.keyResponses = new KeyResponseQueue(memberContext.vertx(), this::respond);
+        this.restrictedResponses = new KeyResponseQueue(memberContext.vertx(), this::sendRestrictedChanges);
     }
 
     /**
@@ -89,7 +93,8 @@ public final class MissingDataRecoveryService {
 
     public Future<Void> stop() {
         memberContext.vertx().cancelTimer(timer);
-        responseTimers.values().forEach(memberContext.vertx()::cancelTimer);
+        keyResponses.stop();
+        restrictedResponses.stop();
         return consumer == null ? Future.succeededFuture() : consumer.close();
     }
 
@@ -160,14 +165,13 @@ public final class MissingDataRecoveryService {
                         .read(session -> provider(session).responderRank(asked.request()))
                         .onSuccess(turn -> turn.ifPresent(rank -> {
                             scheduleResponse(asked.request(), rank);
-                            sendRestrictedChanges(asked.request())
-                                    .onFailure(MissingDataRecoveryService::logFailedResponse);
+                            restrictedResponses.add(asked.request());
                         }))
                         .mapEmpty();
             } else if (event instanceof Event.ErasureConfirmed confirmed) {
                 return receipts.apply(confirmed.receipt());
             } else if (event instanceof KeysGiven given) {
-                cancelResponse(KeyRequestRecordKey.of(given));
+                keyResponses.cancel(KeyRequestRecordKey.of(given));
             }
         }
         return memberContext
@@ -202,25 +206,12 @@ public final class MissingDataRecoveryService {
      * cancels its response if another organization responds first.
      */
     private void scheduleResponse(KeyRequest request, int rank) {
-        KeyRequestRecordKey requestKey = KeyRequestRecordKey.of(request);
-        cancelResponse(requestKey);
-        long delay = FIRST_TURN_MILLIS + rank * TURN_MILLIS;
-        responseTimers.put(requestKey, memberContext.vertx().setTimer(delay, fired -> {
-            responseTimers.remove(requestKey);
-            respond(request).onFailure(MissingDataRecoveryService::logFailedResponse);
-        }));
+        keyResponses.addAfter(FIRST_TURN_MILLIS + rank * TURN_MILLIS, request);
     }
 
     private MissingKeyAndContentProvider provider(SqlSession session) {
         return new MissingKeyAndContentProvider(
                 self, session, memberContext.clock().instant());
-    }
-
-    private static void logFailedResponse(Throwable failure) {
-        LOG.atInfo()
-                .addKeyValue("failure", failure.getClass().getSimpleName())
-                .log("failed to send encryption keys to an organization that requested them;"
-                        + " it will request them again");
     }
 
     private Future<?> sendRestrictedChanges(KeyRequest request) {
@@ -235,13 +226,6 @@ public final class MissingDataRecoveryService {
                                 requestKey.restrictedKey(record.getKey()),
                                 record.getValue()))
                         .toList()));
-    }
-
-    private void cancelResponse(KeyRequestRecordKey requestKey) {
-        Long waiting = responseTimers.remove(requestKey);
-        if (waiting != null) {
-            memberContext.vertx().cancelTimer(waiting);
-        }
     }
 
     private Future<?> respond(KeyRequest request) {
