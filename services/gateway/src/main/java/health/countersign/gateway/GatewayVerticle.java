@@ -85,15 +85,7 @@ public final class GatewayVerticle extends VerticleBase {
         Tracer tracer = platform.tracer(settings, settings.organization() + "-gateway");
         stopActions.push(() -> tracer.close(context));
         stopActions.push(journal::close);
-        MemberServiceConnection service = new MemberServiceConnection(
-                vertx,
-                new MemberServiceConnection.Target(
-                        settings.service(),
-                        settings.organization(),
-                        settings.auth().outbound().orElseThrow()),
-                settings.delivery(),
-                platform.clock(),
-                tracer);
+        MemberServiceConnection service = connect(tracer);
         stopActions.push(service::close);
         List<MessageFormatHandler> formats = new ArrayList<>();
         DeliveryScheduler scheduler =
@@ -122,6 +114,14 @@ public final class GatewayVerticle extends VerticleBase {
                 .compose(watching -> serve(router))
                 .compose(serving ->
                         new GatewayAddressFile(settings.journal().directory()).write(vertx, settings.http(), port()));
+    }
+
+    private MemberServiceConnection connect(Tracer tracer) {
+        MemberServiceConnection.Target target = new MemberServiceConnection.Target(
+                settings.service(),
+                settings.organization(),
+                settings.auth().outbound().orElseThrow());
+        return new MemberServiceConnection(vertx, target, settings.delivery(), platform.clock(), tracer);
     }
 
     /** An MLLP endpoint or a feed with the name of the CDA format keeps that name, because its messages carry it. */

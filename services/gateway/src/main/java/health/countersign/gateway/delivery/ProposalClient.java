@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds, follows and withdraws changes at the organization's service. Futures fail with {@link UnavailableException} if the
- * outcome cannot be determined now.
+ * Finds, follows and withdraws changes at the organization's service. Futures fail with {@link UnavailableException}
+ * if the outcome cannot be determined now.
  */
 record ProposalClient(MemberServiceConnection service) {
     private static final String PATH = "/v1/proposals/";
