@@ -19,6 +19,10 @@
     <seed>20270101</seed>
     <patients>6</patients>
     <entries>880</entries>
+    <overflow>true</overflow>
+    <years>3</years>
+    <large>false</large>
+    <claims>0</claims>
     <into>${project.build.directory}/patients</into>
   </properties>
 
@@ -49,17 +53,21 @@
         <configuration>
           <executable>java</executable>
           <arguments>
-            <argument>-Xmx2g</argument>
+            <argument>-Xmx4g</argument>
             <argument>-Dfile.encoding=UTF-8</argument>
             <argument>-Duser.timezone=UTC</argument>
+            <argument>-Dseed=${seed}</argument>
+            <argument>-Dpeople=${people}</argument>
+            <argument>-Doverflow=${overflow}</argument>
+            <argument>-Dyears=${years}</argument>
+            <argument>-Dpatients=${patients}</argument>
+            <argument>-Dentries=${entries}</argument>
+            <argument>-Dlarge=${large}</argument>
+            <argument>-Dclaims=${claims}</argument>
+            <argument>-Dinto=${into}</argument>
             <argument>-classpath</argument>
             <classpath/>
             <argument>health.countersign.synthea.MakePatients</argument>
-            <argument>${seed}</argument>
-            <argument>${people}</argument>
-            <argument>${patients}</argument>
-            <argument>${entries}</argument>
-            <argument>${into}</argument>
           </arguments>
         </configuration>
       </plugin>
