@@ -45,6 +45,11 @@ class LabMainTest extends HelpTextTest {
     }
 
     @Test
+    void loadRefusesClaimsWithoutImport() {
+        run("load", "--claims").is(ExitCode.USAGE, "--claims requires --import");
+    }
+
+    @Test
     void loadRefusesANumberOfOrganizationsThatItCannotStart() {
         run("load", "--organizations", "4").is(ExitCode.USAGE, "5 to 400 organizations");
         run("load", "--organizations", "60", "--dir", "data").is(ExitCode.USAGE, "either --organizations or --dir");

@@ -1,5 +1,6 @@
 package health.countersign.lab;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.command.CommandResult;
@@ -14,13 +15,18 @@ import health.countersign.app.proof.IndependentVerifier.VerifierOutput;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.attack.FhirSamples;
+import health.countersign.rules.resource.FhirJsonCodec;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -95,22 +101,7 @@ class NewConsortiumIT {
 
     @Test
     void loadImportsAPatientAndReportsRateCpuTimeAndReadLatencies() throws Exception {
-        try (InputStream patient = NewConsortiumIT.class.getResourceAsStream("/patients/patient-1.json.gz")) {
-            Files.copy(patient, directory.resolve("patient-1.json.gz"));
-        }
-
-        CommandResult result = CommandResult.run(
-                LabMain.commandLine(),
-                "load",
-                "--dir",
-                cli.clients().files().directory().toString(),
-                "--import",
-                directory.toString(),
-                "--reads",
-                "--warm-up",
-                "0",
-                "--changes",
-                "1");
+        CommandResult result = load(samplePatient(), "--reads");
 
         assertThat(result.ok().text())
                 .containsPattern("imported +\\d{2,} resources of 1 patients .* resources/s with 4 clients")
@@ -118,6 +109,69 @@ class NewConsortiumIT {
                 .containsPattern("first view of a chart +p50 +[\\d,.]+ ")
                 .containsPattern("\\$match +p50 ")
                 .containsPattern("possible-duplicates +p50 ");
+    }
+
+    @Test
+    void loadImportsClaimsWithTheirResponsesAndCoverage() throws Exception {
+        String patient = samplePatient();
+        int claims = Collections.frequency(
+                FhirJsonCodec.read(patient.getBytes(UTF_8)).findValuesAsText("resourceType"), "Claim");
+
+        CommandResult result = load(patient, "--claims");
+
+        assertThat(result.ok().text())
+                .containsPattern("imported +\\d{2,} resources of 1 patients .* resources/s with 4 clients")
+                .containsPattern("claims +%d of these resources".formatted(claims));
+        assertThat(countAtInsurer("Claim")).isPositive().isEqualTo(claims);
+        assertThat(countAtInsurer("ExplanationOfBenefit")).isEqualTo(claims);
+        assertThat(countAtInsurer("Coverage")).isPositive();
+    }
+
+    @Test
+    void loadFailsIfAClaimIsNotCommitted() throws Exception {
+        String patient = """
+                {"resourceType": "Bundle", "type": "batch", "entry": [
+                 {"fullUrl": "urn:uuid:%s", "resource": {"resourceType": "Patient"}},
+                 {"resource": {"resourceType": "Claim"}}]}
+                """.formatted(UUID.randomUUID());
+
+        load(patient, "--claims").is(ExitCode.NO, "1 of its resources were not committed");
+    }
+
+    private static String samplePatient() throws IOException {
+        try (InputStream patient =
+                new GZIPInputStream(NewConsortiumIT.class.getResourceAsStream("/patients/patient-1.json.gz"))) {
+            return new String(patient.readAllBytes(), UTF_8);
+        }
+    }
+
+    /** Imports one copy of a patient with {@code load --import} and another option. */
+    private CommandResult load(String patient, String option) throws IOException {
+        try (OutputStream file = new GZIPOutputStream(Files.newOutputStream(directory.resolve("patient.json.gz")))) {
+            file.write(patient.getBytes(UTF_8));
+        }
+        return CommandResult.run(
+                LabMain.commandLine(),
+                "load",
+                "--dir",
+                cli.clients().files().directory().toString(),
+                "--import",
+                directory.toString(),
+                option,
+                "--warm-up",
+                "0",
+                "--changes",
+                "1");
+    }
+
+    private static int countAtInsurer(String type) {
+        return ConsortiumFixtures.succeeded(cli.clients()
+                        .members()
+                        .of(INSURER)
+                        .get("/fhir/" + type + "?_count=1")
+                        .await())
+                .json()
+                .getInteger("total");
     }
 
     @Test

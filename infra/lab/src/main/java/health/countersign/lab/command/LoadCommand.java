@@ -49,6 +49,7 @@ import picocli.CommandLine.ParentCommand;
             "  countersign load --find-rate --rate 100 --changes 4000",
             "  countersign load --fhir 32 --cards 50 --warm-up 2000 --changes 4000",
             "  countersign load --import patients --warm-up 10000 --changes 10000",
+            "  countersign load --import patients --claims",
             "  countersign load --dir data --reads",
             "  countersign load --organizations 60 --rate 15 --warm-up 600 --changes 600",
             "  countersign load --real-ledger --rate 400 --changes 20000",
@@ -128,6 +129,12 @@ public final class LoadCommand extends ConsoleCommand {
                     + " The options --changes and --warm-up then count resources, and --fhir sets the number of"
                     + " clients (default: " + IMPORT_CLIENTS + ").")
     private Optional<Path> importFolder = Optional.empty();
+
+    @Option(
+            names = "--claims",
+            description = "With --import, also import the patients' claims, claim responses and coverage. Each resource"
+                    + " is sent by the organization responsible for it.")
+    private boolean claims;
 
     @Option(
             names = "--reads",
@@ -316,7 +323,7 @@ public final class LoadCommand extends ConsoleCommand {
             throw CommandFailure.usage("--import cannot be combined with --find-rate or --real-ledger");
         }
         try {
-            return ImportWorkload.read(folder);
+            return claims ? ImportWorkload.readWithClaims(folder) : ImportWorkload.read(folder);
         } catch (IOException unreadable) {
             throw CommandFailure.usage("cannot read the patients in " + folder + ": " + unreadable, unreadable);
         } catch (IllegalArgumentException invalid) {
@@ -327,6 +334,9 @@ public final class LoadCommand extends ConsoleCommand {
     private LoadSettings settings() {
         if (reads && (findRate || (directory == null && importFolder.isEmpty()))) {
             throw CommandFailure.usage("--reads requires --dir or --import, and cannot be combined with --find-rate");
+        }
+        if (claims && importFolder.isEmpty()) {
+            throw CommandFailure.usage("--claims requires --import");
         }
         if (fhirClients.filter(clients -> clients < 1).isPresent()) {
             throw CommandFailure.usage("the number of clients for --fhir must be at least 1");

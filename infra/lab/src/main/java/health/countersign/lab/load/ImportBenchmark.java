@@ -2,6 +2,7 @@ package health.countersign.lab.load;
 
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
+import health.countersign.app.console.ProgressReporter;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.client.Retry;
@@ -10,7 +11,6 @@ import health.countersign.lab.attack.ScenarioRoleSelector;
 import health.countersign.lab.load.ClosedLoopLoadGenerator.RunResult;
 import health.countersign.rules.resource.FhirJsonCodec;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -20,15 +20,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
-/** Measures how fast a hospital imports whole patients through {@code POST /fhir}. The methods block. */
+/**
+ * Measures how fast whole patients are imported through {@code POST /fhir}: by a hospital alone or, if the workload
+ * includes claims, together with a billing office and an insurer. The methods block.
+ */
 public final class ImportBenchmark {
     private static final Duration BUNDLE_TIMEOUT = Duration.ofMinutes(5);
 
     /** The statuses of a write that is pending, or that the service could not accept or finish yet. */
     private static final List<String> TRANSIENT = List.of("202", "503", "504");
 
-    private final Vertx vertx;
+    private final ConsortiumClients clients;
     private final RestClient service;
     private final Console console;
     private final int concurrency;
@@ -39,7 +43,7 @@ public final class ImportBenchmark {
      * @param concurrency the number of clients, each of which sends one patient at a time
      */
     public ImportBenchmark(ConsortiumClients clients, Console console, int concurrency) {
-        this.vertx = clients.vertx();
+        this.clients = clients;
         this.service = clients.members()
                 .of(new ScenarioRoleSelector(clients.consortium().document())
                         .medical()
@@ -56,15 +60,20 @@ public final class ImportBenchmark {
     public void run(ImportWorkload workload, LoadSettings settings, MeasuredProcesses processes) {
         List<PatientBundleTemplate> warmUp = workload.take(settings.warmUp());
         if (!warmUp.isEmpty()) {
-            sendAll(warmUp);
+            sendAll(workload, warmUp);
             console.line("warm-up              %,d resources".formatted(resources(warmUp)));
         }
         List<PatientBundleTemplate> patients = workload.take(settings.changes());
         PerProcessCpuTimeMeter cpuTime = new PerProcessCpuTimeMeter(processes);
-        RunResult result = sendAll(patients);
+        RunResult result = sendAll(workload, patients);
         int resources = resources(patients);
         console.line("imported             %,d resources of %,d patients in %.1f s: %,.0f resources/s with %d clients"
                 .formatted(resources, patients.size(), result.seconds(), resources / result.seconds(), concurrency));
+        if (workload.includesClaims()) {
+            int claims =
+                    patients.stream().mapToInt(PatientBundleTemplate::claims).sum();
+            console.line("claims               %,d of these resources".formatted(claims));
+        }
         console.line("time per patient     " + result.latencies());
         PerProcessCpuTimeMeter.lines(cpuTime.seconds(), resources, "resources").forEach(console::line);
     }
@@ -73,13 +82,21 @@ public final class ImportBenchmark {
         return patients.stream().mapToInt(PatientBundleTemplate::resources).sum();
     }
 
-    private RunResult sendAll(List<PatientBundleTemplate> patients) {
+    private RunResult sendAll(ImportWorkload workload, List<PatientBundleTemplate> patients) {
+        if (!workload.includesClaims()) {
+            return sendEach(patients, patient -> send(patient.newCopy()));
+        }
+        try (ProgressReporter progress = console.progress("resources", resources(patients));
+                ClaimImportClient client = new ClaimImportClient(clients, BUNDLE_TIMEOUT, progress)) {
+            return sendEach(patients, client::importCopy);
+        }
+    }
+
+    private RunResult sendEach(
+            List<PatientBundleTemplate> patients, Function<PatientBundleTemplate, Future<?>> sender) {
         Iterator<PatientBundleTemplate> remaining = patients.iterator();
         return new ClosedLoopLoadGenerator(
-                        vertx,
-                        concurrency,
-                        patients.size(),
-                        () -> send(remaining.next().newCopy()))
+                        clients.vertx(), concurrency, patients.size(), () -> sender.apply(remaining.next()))
                 .run()
                 .await();
     }
@@ -90,7 +107,7 @@ public final class ImportBenchmark {
                 "content-type", "application/fhir+json",
                 "prefer", "return=minimal",
                 "idempotency-key", UUID.randomUUID().toString());
-        return new Retry(vertx, BUNDLE_TIMEOUT)
+        return new Retry(clients.vertx(), BUNDLE_TIMEOUT)
                 .send(() -> service.post("/fhir", bundle, headers), ImportBenchmark::pause)
                 .map(ImportBenchmark::requireCommitted);
     }

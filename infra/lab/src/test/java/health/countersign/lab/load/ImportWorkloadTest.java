@@ -45,6 +45,39 @@ class ImportWorkloadTest {
     }
 
     @Test
+    void claimsOfEachCopyReferToOneCoveragePerPayer() throws IOException {
+        String claim = """
+                {"resource": {"resourceType": "Claim", "insurance": [{"coverage": {"display": "%s"}}]}},""";
+        String claims = claim.formatted("Aetna") + claim.formatted("Medicare") + claim.formatted("Aetna");
+        Files.writeString(
+                folder.resolve("patient.json"),
+                BUNDLE.replace("{\"resource\": {\"resourceType\": \"Claim\"}},", claims));
+        PatientBundleTemplate template =
+                ImportWorkload.readWithClaims(folder).take(1).get(0);
+
+        JsonNode entries = FhirJsonCodec.read(template.newCopy().getBytes()).path("entry");
+
+        assertThat(entries.findValuesAsText("resourceType"))
+                .containsExactly("Patient", "Claim", "Claim", "Claim", "Observation", "Coverage", "Coverage");
+        assertThat(template.resources()).isEqualTo(7);
+        assertThat(template.claims()).isEqualTo(3);
+        String aetna = entries.at("/5/fullUrl").asText();
+        assertThat(entries.findValues("coverage"))
+                .extracting(coverage -> coverage.path("reference").asText())
+                .containsExactly(aetna, entries.at("/6/fullUrl").asText(), aetna);
+        assertThat(entries.at("/5/resource/payor/0/display").asText()).isEqualTo("Aetna");
+        assertThat(entries.at("/5/resource/beneficiary/reference")).isEqualTo(entries.at("/0/fullUrl"));
+        assertThat(template.newCopy().toString()).doesNotContain(aetna);
+    }
+
+    @Test
+    void refusesToMeasureClaimsIfThereAreNone() throws IOException {
+        Files.writeString(folder.resolve("patient.json"), BUNDLE.replace("Claim", "Condition"));
+
+        assertThatThrownBy(() -> ImportWorkload.readWithClaims(folder)).hasMessageContaining("has a Claim");
+    }
+
+    @Test
     void copiesAreDifferentPeopleWhoWereBornEarlier() throws IOException {
         Files.writeString(
                 folder.resolve("patient.json"),
