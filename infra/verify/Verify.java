@@ -1445,6 +1445,7 @@ public final class Verify {
                 "erasure",
                 "groups",
                 "handover",
+                "large-claims",
                 "numbers",
                 "relocation",
                 "restrictions",

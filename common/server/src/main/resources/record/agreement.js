@@ -3,8 +3,8 @@ import { counts, fingerprintOf, isDocument } from './amendment.js';
 import { base58, canonical, digest, isAscending, isSigned, sha256Hex, statement } from './hashes.js';
 
 const KNOWN_FORMS = [
-  'attachments', 'compression', 'consent', 'directory', 'erasure', 'groups', 'handover', 'numbers', 'relocation',
-  'restrictions', 'roles',
+  'attachments', 'compression', 'consent', 'directory', 'erasure', 'groups', 'handover', 'large-claims', 'numbers',
+  'relocation', 'restrictions', 'roles',
 ];
 
 /** A policy such as `all(role:insurance, any(role:medical))` over these parties; it fails if they cannot satisfy it. */

@@ -56,9 +56,12 @@ public record Header(
         requires = JsonTrees.ascending(requires, "requires");
         touches = List.copyOf(touches);
         if (touches.isEmpty() || touches.size() > MAX_TOUCHES) {
-            throw new InvalidChangeException(
-                    ("a change must modify 1 to %d items (resources, or one-time events such as" + " paying a claim)")
-                            .formatted(MAX_TOUCHES));
+            // Two touches remain for the claim itself and for the section's keys.
+            throw new InvalidChangeException(("a change must modify 1 to %d items, but this change modifies %d. An item"
+                            + " is a resource, or a one-time event such as billing a procedure or paying a claim. Send"
+                            + " fewer resources in one change, and split a claim that bills more than %d encounters,"
+                            + " procedures and other services")
+                    .formatted(MAX_TOUCHES, touches.size(), MAX_TOUCHES - 2));
         }
         if (requires.size() > MAX_TOUCHES) {
             throw new InvalidChangeException("a change can depend on at most %d other changes".formatted(MAX_TOUCHES));

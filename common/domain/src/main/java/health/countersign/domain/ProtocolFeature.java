@@ -33,6 +33,11 @@ public enum ProtocolFeature {
     /** Allows changes that replace the parties of a card. See {@link Handover}. */
     HANDOVER,
     /**
+     * Raises the size to which a compressed change may expand, so that a claim for a long stay fits into one change
+     * with all of its {@link Citation}s. Has no effect without {@link #COMPRESSION}.
+     */
+    LARGE_CLAIMS,
+    /**
      * Numbers the changes of each card consecutively on the ledger; see {@link CardSequenceNumber}. Once this feature
      * is enabled, every change must have a number.
      */
@@ -50,7 +55,7 @@ public enum ProtocolFeature {
      */
     ROLES;
 
-    private final String wire = name().toLowerCase(Locale.ROOT);
+    private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     /** Returns the names of all features that this program supports, in ascending order. */
     public static List<String> supportedNames() {

@@ -264,6 +264,21 @@ public final class InMemoryConsortium implements AutoCloseable {
 
     /** Applies an amendment that also replaces the rules of the sections. */
     public void amend(UnaryOperator<Stream<Organization>> members, Map<Section, SectionAccessRules> sections) {
+        amend(members, sections, ProtocolFeature.supportedNames());
+    }
+
+    /** Applies an amendment that changes no members, and enables all protocol features except one. */
+    public void enableFeaturesExcept(ProtocolFeature disabled) {
+        List<String> features = ProtocolFeature.supportedNames().stream()
+                .filter(name -> !name.equals(disabled.wire()))
+                .toList();
+        amend(members -> members, member("hospital-a").self().document().sections(), features);
+    }
+
+    private void amend(
+            UnaryOperator<Stream<Organization>> members,
+            Map<Section, SectionAccessRules> sections,
+            List<String> features) {
         ConsortiumDocument before = member("hospital-a").self().document();
         Map<OrganizationId, Organization> next = new TreeMap<>();
         members.apply(before.organizations().stream()).forEach(member -> next.put(member.id(), member));
@@ -276,8 +291,7 @@ public final class InMemoryConsortium implements AutoCloseable {
                 FoundingTerms.majority(next.keySet()),
                 before.ledger(),
                 Map.of());
-        Amendment amendment =
-                new Amendment(document, Optional.empty(), ProtocolFeature.supportedNames(), List.of(), List.of());
+        Amendment amendment = new Amendment(document, Optional.empty(), features, List.of(), List.of());
         nodes.values().forEach(node -> enter(node, amendment));
     }
 

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.MalformedException;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.resource.ResourceSectionTable.UnsupportedTypeException;
 import health.countersign.store.content.CompressedContentCodec;
@@ -61,14 +61,21 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
     public static ContentDecryptionResult decrypt(
             LocalMember self, Header header, Bytes ciphertext, SectionKeySet keys, Optional<Bytes> restrictedKey) {
         return SectionKeyContentCipher.decrypt(keys.contentKey(restrictedKey), header, ciphertext)
-                // A release without the feature cannot parse compressed content, and all readers must agree.
-                .filter(plain -> !CompressedContentCodec.isCompressed(plain)
-                        || self.epoch()
-                                .at(header.consortium())
-                                .orElseGet(self::epoch)
-                                .allows(ProtocolFeature.COMPRESSION))
+                .filter(plain ->
+                        isAllowed(plain, self.epoch().at(header.consortium()).orElseGet(self::epoch)))
                 .map(plain -> verifyCommitment(plain, header, keys))
                 .orElseGet(() -> new ContentDecryptionResult.Damaged(MandatoryRefusalReason.CONTENT_UNREADABLE));
+    }
+
+    /**
+     * Returns whether the protocol features of a change's epoch allow the form of its plaintext. A release without
+     * those features cannot parse the form, and all readers must agree on which changes are readable.
+     */
+    private static boolean isAllowed(byte[] plain, Epoch epoch) {
+        return !CompressedContentCodec.isCompressed(plain)
+                || CompressedContentCodec.of(epoch)
+                        .filter(codec -> codec.accepts(plain))
+                        .isPresent();
     }
 
     private static ContentDecryptionResult verifyCommitment(byte[] plain, Header header, SectionKeySet keys) {

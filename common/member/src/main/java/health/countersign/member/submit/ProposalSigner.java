@@ -163,9 +163,31 @@ public record ProposalSigner(
     }
 
     private static byte[] plaintext(Epoch epoch, Content content) {
-        return epoch.allows(ProtocolFeature.COMPRESSION)
-                ? CompressedContentCodec.encode(content).orElseGet(content::bytes)
-                : content.bytes();
+        return CompressedContentCodec.of(epoch)
+                .flatMap(codec -> codec.encode(content))
+                .orElseGet(content::bytes);
+    }
+
+    /** Returns the error for a change that exceeds a Kafka record. Callers do not see the citations that fill it. */
+    private RuntimeException tooLarge(int recordBytes, Header header, Content content) {
+        if (content.citations().isEmpty()) {
+            return new RecordTooLargeException(recordBytes);
+        }
+        Epoch epoch = self.epoch().at(header.consortium()).orElseThrow();
+        boolean featureHelps = !epoch.allows(ProtocolFeature.LARGE_CLAIMS)
+                && CompressedContentCodec.LARGE_CLAIMS.encode(content).isPresent();
+        String remedy = featureHelps
+                ? "To make room for them, the consortium's members must enable the protocol feature '"
+                        + ProtocolFeature.LARGE_CLAIMS.wire() + "' with an amendment. Until then, send"
+                : "Send";
+        return Problems.tooLarge(("The encrypted and encoded change is %d bytes, which exceeds the limit of %d bytes."
+                        + " The change includes %d citations, one for each clinical resource that its claims refer to."
+                        + " %s fewer claims in one change, or split the claim.")
+                .formatted(
+                        recordBytes,
+                        EventLog.MAX_RECORD_BYTES,
+                        content.citations().size(),
+                        remedy));
     }
 
     private static HeaderExtensions extensions(
@@ -292,7 +314,7 @@ public record ProposalSigner(
         Header header = proposal.header();
         byte[] record = EventCodec.encode(List.of(submitted));
         if (record.length > EventLog.MAX_RECORD_BYTES) {
-            throw new RecordTooLargeException(record.length);
+            throw tooLarge(record.length, header, content);
         }
         OutboxRecord outboxRecord =
                 new OutboxRecord(proposal.id(), self.lane(header.card()), header.card(), Bytes.of(record));

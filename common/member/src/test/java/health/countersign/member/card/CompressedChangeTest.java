@@ -63,7 +63,7 @@ class CompressedChangeTest extends InMemoryConsortiumTestBase {
         Bytes ciphertext = SectionKeyContentCipher.encrypt(
                 opened.keys().contentKey(Optional.empty()),
                 header,
-                CompressedContentCodec.encode(opened.content()).orElseThrow());
+                CompressedContentCodec.STANDARD.encode(opened.content()).orElseThrow());
         Map<String, Object> fields = header.withContent(new ContentReference(
                         ciphertext.digest(), header.content().key()))
                 .tree();

@@ -1,7 +1,9 @@
 package health.countersign.store.content;
 
 import health.countersign.domain.Bytes;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.MalformedException;
+import health.countersign.domain.ProtocolFeature;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -14,15 +16,27 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * Encodes and decodes the compressed form of a change's plaintext, which the protocol reference specifies. The form
- * requires the protocol feature {@code compression}.
+ * Encodes and decodes the compressed form of a change's plaintext, which the protocol reference specifies. The
+ * enabled protocol features determine the size to which that form may expand; see {@link #of}.
  */
-public final class CompressedContentCodec {
+public enum CompressedContentCodec {
+    /** The codec of the protocol feature {@code compression}. */
+    STANDARD(CompressedContentCodec.MAX_BODY_BYTES),
+
+    /**
+     * The codec of the protocol feature {@code large-claims}. A citation takes up to about 5 kB, so the limit leaves
+     * room for one citation for each touch that a header can have, and for the claim itself.
+     */
+    LARGE_CLAIMS(2 * 1024 * 1024);
+
     /** Smaller changes gain little, because their signatures and headers take more space than their content. */
     private static final int MIN_BYTES = 8 * 1024;
 
-    /** The largest uncompressed size. It is about as much as a Kafka record holds without compression. */
-    static final int MAX_BYTES = 512 * 1024;
+    /**
+     * The largest uncompressed size of the bodies with their lengths, for every codec. It is about as much as a Kafka
+     * record holds without compression. Readers store and index the bodies, but only verify the citations.
+     */
+    static final int MAX_BODY_BYTES = 512 * 1024;
 
     /** The plaintext is padded to a multiple of this size, so that its length tells less about the content. */
     private static final int PADDING_BYTES = 1024;
@@ -31,25 +45,40 @@ public final class CompressedContentCodec {
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
     private static final Bytes NO_BODY = Bytes.of(new byte[0]);
 
-    private CompressedContentCodec() {}
+    private final int maxBytes;
+
+    CompressedContentCodec(int maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** Returns the codec for the changes of an epoch, or empty if the epoch does not allow compression. */
+    public static Optional<CompressedContentCodec> of(Epoch epoch) {
+        return epoch.allows(ProtocolFeature.COMPRESSION)
+                ? Optional.of(epoch.allows(ProtocolFeature.LARGE_CLAIMS) ? LARGE_CLAIMS : STANDARD)
+                : Optional.empty();
+    }
 
     /** Returns the compressed plaintext, or empty if the content is too small, too large or not compressible. */
-    public static Optional<byte[]> encode(Content content) {
+    public Optional<byte[]> encode(Content content) {
         long bodyBytes = content.entries().stream()
                 .mapToLong(entry -> entry.body().length())
                 .sum();
-        if (bodyBytes < MIN_BYTES || bodyBytes > MAX_BYTES) {
+        long framedBytes = bodyBytes + (long) Integer.BYTES * content.entries().size();
+        boolean countsCitations = this == LARGE_CLAIMS && !content.citations().isEmpty();
+        if ((bodyBytes < MIN_BYTES && !countsCitations) || framedBytes > MAX_BODY_BYTES) {
             return Optional.empty();
         }
         byte[] manifest = withBodies(content, entry -> NO_BODY).bytes();
-        ByteBuffer parts = ByteBuffer.allocate(manifest.length
-                + (int) bodyBytes
-                + Integer.BYTES * (content.entries().size() + 1));
+        int size = Integer.BYTES + manifest.length + (int) framedBytes;
+        if (size < MIN_BYTES || size > maxBytes) {
+            return Optional.empty();
+        }
+        ByteBuffer parts = ByteBuffer.allocate(size);
         parts.putInt(manifest.length).put(manifest);
         content.entries()
                 .forEach(entry ->
                         parts.putInt(entry.body().length()).put(entry.body().array()));
-        return parts.capacity() > MAX_BYTES ? Optional.empty() : deflate(parts.array());
+        return deflate(parts.array());
     }
 
     private static Optional<byte[]> deflate(byte[] parts) {
@@ -72,14 +101,27 @@ public final class CompressedContentCodec {
     }
 
     /**
+     * Returns whether a plaintext has the compressed form, and declares an expanded size within this codec's limit.
+     * Expands nothing. A plaintext that declares a wrong size fails when it is parsed.
+     */
+    public boolean accepts(byte[] plain) {
+        if (!isCompressed(plain) || plain.length <= HEADER_BYTES) {
+            return false;
+        }
+        int size = ByteBuffer.wrap(plain).getInt(1);
+        return size >= 0 && size <= maxBytes;
+    }
+
+    /**
      * Parses a plaintext in the compressed form.
      *
-     * @throws MalformedException if the plaintext is invalid, or expands to more than 512 KiB
+     * @throws MalformedException if the plaintext is invalid, or expands beyond this codec's limits
      */
-    static Content decode(byte[] plain) {
+    Content decode(byte[] plain) {
         try {
             ByteBuffer parts = ByteBuffer.wrap(inflate(plain));
             Content manifest = Content.ofJson(nextPart(parts));
+            require(parts.remaining() <= MAX_BODY_BYTES);
             Content content = withBodies(manifest, entry -> {
                 require(entry.body().length() == 0);
                 return Bytes.of(nextPart(parts));
@@ -91,11 +133,10 @@ public final class CompressedContentCodec {
         }
     }
 
-    private static byte[] inflate(byte[] plain) throws DataFormatException {
-        ByteBuffer input = ByteBuffer.wrap(plain);
-        require(plain.length > HEADER_BYTES && input.get() == MARKER);
+    private byte[] inflate(byte[] plain) throws DataFormatException {
+        require(accepts(plain));
+        ByteBuffer input = ByteBuffer.wrap(plain).position(1);
         int size = input.getInt();
-        require(size >= 0 && size <= MAX_BYTES);
         Inflater inflater = new Inflater();
         try {
             inflater.setInput(input);

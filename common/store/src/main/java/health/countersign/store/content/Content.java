@@ -155,11 +155,15 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
 
     /**
      * Parses the decrypted content of a change, whether or not it is compressed, and checks its structure strictly.
+     * This method applies the highest size limit of any epoch. To apply the limit of the change's own epoch, call {@link
+     * CompressedContentCodec#accepts} first.
      *
      * @throws MalformedException if the content does not have the expected structure
      */
     public static Content of(byte[] plain) {
-        return CompressedContentCodec.isCompressed(plain) ? CompressedContentCodec.decode(plain) : ofJson(plain);
+        return CompressedContentCodec.isCompressed(plain)
+                ? CompressedContentCodec.LARGE_CLAIMS.decode(plain)
+                : ofJson(plain);
     }
 
     static Content ofJson(byte[] plain) {

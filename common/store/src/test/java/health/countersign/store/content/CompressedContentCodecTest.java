@@ -1,10 +1,17 @@
 package health.countersign.store.content;
 
+import static health.countersign.store.content.CompressedContentCodec.LARGE_CLAIMS;
+import static health.countersign.store.content.CompressedContentCodec.STANDARD;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Citation;
+import health.countersign.domain.Digest;
+import health.countersign.domain.DisclosableField;
+import health.countersign.domain.Header;
 import health.countersign.domain.MalformedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,37 +20,45 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class CompressedContentCodecTest {
     private static final String MANIFEST = """
             {"citations":[],"entries":[{"body":"%s","id":"a","type":"Basic"}],"facts":[],"reason":"r",\
             "seed":"AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA","v":1}""";
 
-    @Test
-    void roundTripsLargeContentInPaddedPlaintext() {
+    private static final int KIB = 1024;
+
+    @ParameterizedTest
+    @EnumSource
+    void roundTripsLargeContentInPaddedPlaintext(CompressedContentCodec codec) {
         Content content = content(IntStream.range(0, Content.MAX_ENTRIES)
                 .mapToObj(i -> ChangeContentFixtures.observation("o" + i, i + ".0"))
                 .toList());
 
-        byte[] plain = CompressedContentCodec.encode(content).orElseThrow();
+        byte[] plain = codec.encode(content).orElseThrow();
 
         assertThat(Content.of(plain)).isEqualTo(content);
         assertThat(plain.length % 1024).isZero();
         assertThat(plain.length).isLessThan(content.bytes().length / 5);
     }
 
-    @Test
-    void leavesSmallOversizedAndRandomContentUncompressed() {
+    @ParameterizedTest
+    @EnumSource
+    void leavesSmallOversizedAndRandomContentUncompressed(CompressedContentCodec codec) {
         byte[] random = new byte[20_000];
         new Random(1).nextBytes(random);
 
-        assertThat(CompressedContentCodec.encode(withBody(new byte[8_191]))).isEmpty();
-        assertThat(CompressedContentCodec.encode(withBody(new byte[8_192]))).isPresent();
-        assertThat(CompressedContentCodec.encode(withBody(new byte[CompressedContentCodec.MAX_BYTES - 1])))
+        assertThat(codec.encode(withBody(new byte[8_191]))).isEmpty();
+        assertThat(codec.encode(withBody(new byte[8_192]))).isPresent();
+        assertThat(codec.encode(withBody(new byte[CompressedContentCodec.MAX_BODY_BYTES - 1])))
                 .isEmpty();
-        assertThat(CompressedContentCodec.encode(withBody(random))).isEmpty();
+        assertThat(codec.encode(withBody(random))).isEmpty();
     }
 
     @Test
@@ -71,11 +86,93 @@ class CompressedContentCodecTest {
                 plaintext(parts(manifest, "{}", "{}"), 0),
                 plaintext(parts(MANIFEST.formatted("e30"), "{}"), 0),
                 plaintext(new byte[] {-1, -1, -1, -1}, 0),
-                plaintext(parts(manifest, " ".repeat(CompressedContentCodec.MAX_BYTES)), 0));
+                plaintext(parts(manifest, " ".repeat(CompressedContentCodec.MAX_BODY_BYTES)), 0));
 
         assertThat(invalid)
                 .allSatisfy(
                         plain -> assertThatThrownBy(() -> Content.of(plain)).isInstanceOf(MalformedException.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STANDARD, 524288", "LARGE_CLAIMS, 2097152"})
+    void expandsUpToTheLimitOfTheProtocolReference(CompressedContentCodec codec, int limit) throws IOException {
+        byte[] largest = plaintext(partsOfSize(limit), 0);
+        byte[] tooLarge = plaintext(partsOfSize(limit + 1), 0);
+
+        assertThat(codec.accepts(largest)).isTrue();
+        assertThat(codec.accepts(tooLarge)).isFalse();
+        assertThatThrownBy(() -> codec.decode(tooLarge)).isInstanceOf(MalformedException.class);
+
+        Content content = codec.decode(largest);
+        Content longer = new Content(content.seed(), "r2", content.entries(), content.facts(), List.of());
+        assertThat(codec.encode(content).map(Content::of)).contains(content);
+        assertThat(codec.encode(longer)).isEmpty();
+    }
+
+    @Test
+    void rejectsStreamThatIsLongerThanItsAcceptedSize() throws IOException {
+        byte[] plain = plaintext(partsOfSize(1024 * KIB), -600 * KIB);
+
+        assertThat(STANDARD.accepts(plain)).isTrue();
+        assertThatThrownBy(() -> Content.of(plain)).isInstanceOf(MalformedException.class);
+    }
+
+    @Test
+    void citationsCountTowardTheMinimumSizeOnlyWithLargeClaims() {
+        assertThat(STANDARD.encode(citing(2))).isEmpty();
+        assertThat(LARGE_CLAIMS.encode(citing(1))).isEmpty();
+        assertThat(LARGE_CLAIMS.encode(citing(2))).isPresent();
+    }
+
+    @Test
+    void citationsOfUnrelatedChangesCompressToLessThanARecordHolds() {
+        Content content = citing(Header.MAX_TOUCHES);
+
+        byte[] plain = LARGE_CLAIMS.encode(content).orElseThrow();
+
+        assertThat(Content.of(plain)).isEqualTo(content);
+        // A record holds 900 KiB in base64. The largest header and the wraps take less than 100 KiB of it.
+        assertThat(plain.length).isLessThan(800 * KIB * 3 / 4);
+    }
+
+    /** Returns content with a small body, and citations that each come from a different full change. */
+    private static Content citing(int citations) {
+        return new Content(
+                ChangeContentFixtures.SEED,
+                "claim",
+                ChangeContentFixtures.one().entries(),
+                List.of(),
+                Stream.generate(CompressedContentCodecTest::leastCompressibleCitation)
+                        .limit(citations)
+                        .toList());
+    }
+
+    /** The leaves of an entry are adjacent, so they lie in at most two subtrees of eight leaves. */
+    private static Citation leastCompressibleCitation() {
+        List<List<Digest>> subtreePaths = List.of(hashes(8).toList(), hashes(8).toList());
+        List<Citation.Leaf> leaves = Stream.of(DisclosableField.values())
+                .filter(field -> field != DisclosableField.CONTENT)
+                .map(field -> new Citation.Leaf(
+                        0,
+                        field,
+                        Bytes.random(32),
+                        Bytes.random(32),
+                        Stream.concat(hashes(3), subtreePaths.get(field.position() % 2).stream())
+                                .toList()))
+                .toList();
+        return new Citation(
+                new ChangeId(Bytes.random(32).digest().hex()), Content.MAX_ENTRIES * Citation.LEAVES_PER_ENTRY, leaves);
+    }
+
+    private static Stream<Digest> hashes(int count) {
+        return Stream.generate(() -> Bytes.random(32).digest()).limit(count);
+    }
+
+    /** Returns valid parts with an 8 KiB body, whose manifest is filled up with one long fact. */
+    private static byte[] partsOfSize(int size) {
+        String body = " ".repeat(8 * KIB);
+        String manifest = MANIFEST.formatted("").replace("\"facts\":[]", "\"facts\":[\"#\"]");
+        return parts(manifest.replace("#", "f".repeat(size - parts(manifest, body).length + 1)), body);
     }
 
     private static Content withBody(byte[] body) {

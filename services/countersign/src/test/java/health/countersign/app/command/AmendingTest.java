@@ -194,11 +194,11 @@ class AmendingTest {
 
         assertThat(service.epoch().version()).isEqualTo(3);
         assertThat(service.epoch().features()).isEqualTo(released);
-        assertStatusShows(
-                "Protocol features that are not enabled: compression, directory, relocation, restrictions, roles");
+        String missing = "compression, directory, large-claims, relocation, restrictions, roles";
+        assertStatusShows("Protocol features that are not enabled: " + missing);
         as("clinic", "amend --withheld-entries hide").is(ExitCode.USAGE, "enabled the protocol feature 'restrictions'");
         String enabling = as("clinic", "amend")
-                .is(ExitCode.OK, "new protocol features: compression, directory, relocation, restrictions, roles")
+                .is(ExitCode.OK, "new protocol features: " + missing)
                 .fingerprint();
         as("clinic", "agree @data/amendment.json --fingerprint " + enabling).is(ExitCode.NO, "Upgrade that program");
     }
