@@ -155,8 +155,8 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
 
     /**
      * Parses the decrypted content of a change, whether or not it is compressed, and checks its structure strictly.
-     * This method applies the highest size limit of any epoch. To apply the limit of the change's own epoch, call {@link
-     * CompressedContentCodec#accepts} first.
+     * This method applies the highest size limit of any epoch. To apply the limit of the change's own epoch, call
+     * {@link CompressedContentCodec#accepts} first.
      *
      * @throws MalformedException if the content does not have the expected structure
      */
