@@ -115,7 +115,7 @@ class OverloadTest {
                 .during(Duration.ofSeconds(1))
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> fixture.service.writes.get() == 0);
-        fixture.advanceClock(Duration.ofSeconds(240));
+        fixture.advanceClock(Duration.ofMinutes(4));
         fixture.await(first, "delivered");
         fixture.await(second, "delivered");
     }
