@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Imports new Synthea patients with complete lifetimes and all their claims. Each run has a new random seed, so it tests
- * records that nobody has selected. To repeat a run, pass the options that it printed to Maven.
+ * Imports new Synthea patients with complete lifetimes and all their claims. Each run has a new random seed, so it
+ * tests records that nobody has selected. To repeat a run, pass the options that it printed to Maven.
  */
 @LongRunning
 class LifetimePatientsIT {
