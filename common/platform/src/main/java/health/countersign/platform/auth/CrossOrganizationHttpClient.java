@@ -5,12 +5,15 @@ import health.countersign.platform.client.BoundedHttpClient;
 import health.countersign.platform.client.BoundedHttpClient.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -35,6 +38,18 @@ public final class CrossOrganizationHttpClient {
         this.endpoints = outbound.endpoints();
         this.tokens = new OutboundTokenProvider(vertx, outbound, scope);
         this.client = new BoundedHttpClient(vertx, settings.timeout(), maxBytes);
+    }
+
+    private CrossOrganizationHttpClient(CrossOrganizationHttpClient shared, Duration timeout) {
+        this.settings = shared.settings;
+        this.endpoints = shared.endpoints;
+        this.tokens = shared.tokens;
+        this.client = shared.client.withTimeout(timeout);
+    }
+
+    /** Returns a client with another timeout that shares this client's connections and tokens. */
+    public CrossOrganizationHttpClient withTimeout(Duration timeout) {
+        return new CrossOrganizationHttpClient(this, timeout);
     }
 
     /**
@@ -65,10 +80,14 @@ public final class CrossOrganizationHttpClient {
      * the same as for {@link #get}.
      */
     public Future<Reply> post(OrganizationId service, String path, Buffer json) {
-        return send(
-                service,
-                path,
-                (uri, token) -> client.post(uri, withToken(Map.of("content-type", "application/json"), token), json));
+        return post(service, path, Map.of(), json);
+    }
+
+    /** Sends a POST request with a JSON body and additional headers. */
+    public Future<Reply> post(OrganizationId service, String path, Map<String, String> headers, Buffer json) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put("content-type", "application/json");
+        return send(service, path, (uri, token) -> client.post(uri, withToken(all, token), json));
     }
 
     /**
@@ -112,7 +131,13 @@ public final class CrossOrganizationHttpClient {
     }
 
     private static <T> Future<T> failed(String what, Throwable failure) {
-        return Future.failedFuture(what + ": " + truncate(String.valueOf(failure.getMessage())));
+        return Future.failedFuture(
+                new VertxException(what + ": " + truncate(String.valueOf(failure.getMessage())), failure, true));
+    }
+
+    /** Returns whether a request of this client failed because a server was too slow. */
+    public static boolean isTimeout(Throwable failure) {
+        return failure.getCause() instanceof TimeoutException;
     }
 
     /** Truncates text from another service so that it fits into one of our messages. */

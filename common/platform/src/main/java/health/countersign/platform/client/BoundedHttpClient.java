@@ -17,6 +17,7 @@ import io.vertx.core.streams.ReadStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 
@@ -45,6 +46,18 @@ public final class BoundedHttpClient {
         this.client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
         this.timeout = timeout;
         this.maxBytes = maxBytes;
+    }
+
+    private BoundedHttpClient(BoundedHttpClient shared, Duration timeout) {
+        this.vertx = shared.vertx;
+        this.client = shared.client;
+        this.timeout = timeout;
+        this.maxBytes = shared.maxBytes;
+    }
+
+    /** Returns a client with another timeout that shares this client's connections. */
+    public BoundedHttpClient withTimeout(Duration other) {
+        return new BoundedHttpClient(this, other);
     }
 
     /** The status, headers and body of a response. */
@@ -96,25 +109,28 @@ public final class BoundedHttpClient {
 
     /**
      * Sends a request. One timeout covers the whole exchange, so that a server cannot keep the request open forever by
-     * responding very slowly.
+     * responding very slowly. After the timeout, a request that is still waiting for a connection is not sent, and
+     * the connection of a running request is closed, so that the server can drop its work.
      */
     private Future<Reply> send(HttpMethod method, String uri, Map<String, String> headers, Buffer body) {
-        return client.request(options(method, uri, headers))
-                .compose(request -> exchange(request, body))
-                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        AtomicBoolean abandoned = new AtomicBoolean();
+        Future<HttpClientRequest> connected =
+                client.request(options(method, uri, headers).setConnectTimeout(timeout.toMillis()));
+        return connected
+                .compose(request -> abandoned.get()
+                        ? Future.<Reply>failedFuture("the request has timed out")
+                        : request.send(body).compose(this::read))
+                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .onFailure(failure -> {
+                    abandoned.set(true);
+                    connected.onSuccess(HttpClientRequest::reset);
+                });
     }
 
     private static RequestOptions options(HttpMethod method, String uri, Map<String, String> headers) {
         RequestOptions options = OutboundProxy.requestTo(uri).setMethod(method).setFollowRedirects(false);
         headers.forEach(options::putHeader);
         return options;
-    }
-
-    private Future<Reply> exchange(HttpClientRequest request, Buffer body) {
-        return request.send(body)
-                .compose(this::read)
-                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .onFailure(failure -> request.reset());
     }
 
     private Future<Reply> read(HttpClientResponse response) {

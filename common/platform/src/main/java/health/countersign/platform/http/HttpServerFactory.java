@@ -3,6 +3,7 @@ package health.countersign.platform.http;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -13,6 +14,7 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -259,6 +261,13 @@ public final class HttpServerFactory {
 
     private static void fail(RoutingContext context) {
         Throwable failure = context.failure();
+        if (isDisconnect(context)) {
+            LOG.atDebug()
+                    .addKeyValue("traceId", TraceId.of(context))
+                    .log("a client disconnected before it received the response");
+            context.request().connection().close();
+            return;
+        }
         Problem problem = limitProblem(context).orElseGet(() -> Problems.of(failure, context.statusCode()));
         if (problem.status() == 500) {
             LOG.atError()
@@ -269,12 +278,27 @@ public final class HttpServerFactory {
         Supplier<Future<List<String>>> outages = context.get(OUTAGES);
         // Skip the dependency health checks if the service is overloaded. Running them for each rejected request would
         // add to the load.
-        boolean overloaded = problem.code().equals("too-many-changes");
+        boolean overloaded = problem.code().equals("too-many-changes") || isFinished(context.response());
         if (outages != null && !overloaded && (problem.status() == 503 || problem.status() == 504)) {
             outages.get().onSuccess(parts -> respond(context, problem.withCauses(parts)));
         } else {
             respond(context, problem);
         }
+    }
+
+    /**
+     * Returns whether a request failed because its own connection was closed or reset. The same exceptions on a
+     * connection that is still open come from another server or from a file, and are internal errors.
+     */
+    private static boolean isDisconnect(RoutingContext context) {
+        Throwable failure = context.failure();
+        // Vert.x reports a failure to read the request body with the status 200.
+        return (failure instanceof IOException || failure instanceof HttpClosedException)
+                && (isFinished(context.response()) || context.statusCode() == 200);
+    }
+
+    private static boolean isFinished(HttpServerResponse response) {
+        return response.ended() || response.closed();
     }
 
     /**
@@ -300,7 +324,7 @@ public final class HttpServerFactory {
 
     private static void respond(RoutingContext context, Problem problem) {
         HttpServerResponse response = context.response();
-        if (response.ended() || response.closed()) {
+        if (isFinished(response)) {
             return;
         }
         if (response.headWritten()) {

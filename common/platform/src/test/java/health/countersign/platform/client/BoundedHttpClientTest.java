@@ -1,0 +1,46 @@
+package health.countersign.platform.client;
+
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class BoundedHttpClientTest {
+    private static final int CONNECTIONS = 32;
+
+    @AutoClose
+    private final Vertx vertx = Vertx.vertx();
+
+    private final List<HttpServerRequest> received = new CopyOnWriteArrayList<>();
+    private final BoundedHttpClient client = new BoundedHttpClient(vertx, Duration.ofMinutes(1), 1_000);
+    private final String server = "http://127.0.0.1:"
+            + await(vertx.createHttpServer().requestHandler(received::add).listen(0, "127.0.0.1"))
+                    .actualPort();
+
+    @Test
+    void requestThatTimesOutWhileWaitingForAConnectionIsNeverSent() {
+        IntStream.range(0, CONNECTIONS).forEach(i -> client.get(server + "/held", Map.of()));
+        until(() -> received.size() == CONNECTIONS);
+
+        Future<BoundedHttpClient.Reply> abandoned =
+                client.withTimeout(Duration.ofMillis(50)).get(server + "/abandoned", Map.of());
+        until(abandoned::isComplete);
+        client.get(server + "/wanted", Map.of());
+        received.get(0).response().end();
+        until(() -> received.size() > CONNECTIONS);
+
+        assertThat(abandoned.cause()).isInstanceOf(TimeoutException.class);
+        assertThat(received.get(CONNECTIONS).path()).isEqualTo("/wanted");
+    }
+}
