@@ -43,8 +43,8 @@ record AttachmentExtractor(StoreExecutor store, AttachmentFileService files, Bin
     private static final Pattern FILE = Pattern.compile("[0-9a-f]{64}");
 
     /**
-     * The maximum size of a resource in bytes. A larger resource would not fit in a Kafka record, because a resource is
-     * base64-encoded twice on its way into the record.
+     * The maximum size of a resource in bytes. A larger resource would not fit in a Kafka record unless it compresses
+     * well, because a resource is base64-encoded twice on its way into the record.
      */
     private static final int MAX_RESOURCE_BYTES = EventLog.MAX_RECORD_BYTES / 16 * 9;
 

@@ -170,24 +170,26 @@ public record ProposalSigner(
 
     /** Returns the error for a change that exceeds a Kafka record. Callers do not see the citations that fill it. */
     private RuntimeException tooLarge(int recordBytes, Header header, Content content) {
-        if (content.citations().isEmpty()) {
-            return new RecordTooLargeException(recordBytes);
-        }
         Epoch epoch = self.epoch().at(header.consortium()).orElseThrow();
         boolean featureHelps = !epoch.allows(ProtocolFeature.LARGE_CLAIMS)
-                && CompressedContentCodec.LARGE_CLAIMS.encode(content).isPresent();
+                && CompressedContentCodec.LARGE_CLAIMS
+                        .encode(content)
+                        .filter(plain -> plain.length < EventLog.MAX_RECORD_BYTES * 2 / 3)
+                        .isPresent();
+        if (content.citations().isEmpty() && !featureHelps) {
+            return new RecordTooLargeException(recordBytes);
+        }
+        String citations = content.citations().isEmpty()
+                ? ""
+                : " The change includes %d citations, one for each clinical resource that its claims refer to."
+                        .formatted(content.citations().size());
         String remedy = featureHelps
-                ? "To make room for them, the consortium's members must enable the protocol feature '"
+                ? "To make it fit, the consortium's members must enable the protocol feature '"
                         + ProtocolFeature.LARGE_CLAIMS.wire() + "' with an amendment. Until then, send"
                 : "Send";
-        return Problems.tooLarge(("The encrypted and encoded change is %d bytes, which exceeds the limit of %d bytes."
-                        + " The change includes %d citations, one for each clinical resource that its claims refer to."
-                        + " %s fewer claims in one change, or split the claim.")
-                .formatted(
-                        recordBytes,
-                        EventLog.MAX_RECORD_BYTES,
-                        content.citations().size(),
-                        remedy));
+        return Problems.tooLarge(("The encrypted and encoded change is %d bytes, which exceeds the limit of %d bytes.%s"
+                        + " %s fewer or smaller resources in one change.")
+                .formatted(recordBytes, EventLog.MAX_RECORD_BYTES, citations, remedy));
     }
 
     private static HeaderExtensions extensions(

@@ -2,6 +2,7 @@ package health.countersign.member.card;
 
 import static health.countersign.member.InMemoryConsortium.change;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import health.countersign.domain.Bytes;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -57,13 +59,13 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
     void largestClaimIsApprovedAndReadableWithAllCitations() {
         consortium.amend(members -> members);
         recordStay();
-        Submission claim = claim(MAX_PROCEDURES, 96);
+        Submission claim = claim(MAX_PROCEDURES, CONDITIONS);
 
         ProposalSubmitted signed = consortium.member(OFFICE).sign(claim);
         Map<String, ReviewResponse> responses = consortium.deliver(signed);
         consortium.commit(signed);
 
-        assertThat(claim.citations()).hasSize(350).allMatch(citation -> citation.leaves() == 250 * 7);
+        assertThat(claim.citations()).hasSize(453).allMatch(citation -> citation.leaves() == 250 * 7);
         assertThat(signed.proposal().header().touches()).hasSize(Header.MAX_TOUCHES);
         assertThat(responses).containsKey(INSURER);
         assertThat(responses.values()).hasOnlyElementsOfType(ReviewResponse.Approval.class);
@@ -88,18 +90,42 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
     }
 
     @Test
+    void provenanceOfAWholeLongRecordFitsOnlyWithTheFeature() {
+        consortium.enableFeaturesExcept(ProtocolFeature.LARGE_CLAIMS);
+        card = consortium.openCard();
+        String targets = Stream.generate(
+                        () -> "{'reference':'https://lab.example/fhir/Observation/%s'}".formatted(UUID.randomUUID()))
+                .limit(22_000)
+                .collect(Collectors.joining(",\n" + " ".repeat(30)));
+        Submission provenance = change(
+                card,
+                entry(
+                        "Provenance",
+                        "all",
+                        "'recorded':'2026-02-01T00:00:00Z','agent':[{'who':{'display':'Lab'}}],'target':[" + targets
+                                + "]"));
+
+        assertThatThrownBy(() -> hospital.sign(provenance)).cause().hasMessageContaining("too-large");
+        consortium.amend(members -> members);
+        consortium.proposeAndCommit("hospital-a", provenance);
+
+        assertThat(consortium.member("clinic").names(card)).contains("Provenance/all");
+    }
+
+    @Test
     void errorsNameTheLimitsThatRemainWithTheFeature() {
         consortium.amend(members -> members);
         recordStay();
 
         Problem tooManyServices = problemOf(claim(MAX_PROCEDURES + 1, 0));
-        Problem tooManyCitations = problemOf(claim(MAX_PROCEDURES, CONDITIONS));
+        Submission largest = claim(MAX_PROCEDURES, CONDITIONS);
+        Problem tooManyCitations = problemOf(largest.withCitations(largest.citations()));
 
         assertThat(tooManyServices.status()).isEqualTo(422);
         assertThat(tooManyServices.detail()).contains("modifies 257", "split a claim that bills more than 254");
         assertThat(tooManyCitations.status()).isEqualTo(413);
         assertThat(tooManyCitations.detail())
-                .contains("453 citations", "split the claim")
+                .contains("906 citations", "fewer or smaller resources")
                 .doesNotContain("feature");
     }
 

@@ -21,22 +21,25 @@ import java.util.zip.Inflater;
  */
 public enum CompressedContentCodec {
     /** The codec of the protocol feature {@code compression}. */
-    STANDARD(CompressedContentCodec.MAX_BODY_BYTES),
+    STANDARD(CompressedContentCodec.STANDARD_BYTES),
 
     /**
-     * The codec of the protocol feature {@code large-claims}. A citation takes up to about 5 kB, so the limit leaves
-     * room for one citation for each touch that a header can have, and for the claim itself.
+     * The codec of the protocol feature {@code large-claims}. The limit leaves room for the claim of a long stay with
+     * its citations, for that claim's explanation of benefit, or for a Provenance with 22,000 targets.
      */
-    LARGE_CLAIMS(2 * 1024 * 1024);
+    LARGE_CLAIMS(4_000_000);
 
     /** Smaller changes gain little, because their signatures and headers take more space than their content. */
     private static final int MIN_BYTES = 8 * 1024;
 
+    /** The size to which any compressed change may expand. A Kafka record holds about as much without compression. */
+    static final int STANDARD_BYTES = 512 * 1024;
+
     /**
-     * The largest uncompressed size of the bodies with their lengths, for every codec. It is about as much as a Kafka
-     * record holds without compression. Readers store and index the bodies, but only verify the citations.
+     * The maximum ratio of expanded size to plaintext size for larger content. Without it, a few small records could
+     * exhaust a reader's memory. An author pads content that compresses better.
      */
-    static final int MAX_BODY_BYTES = 512 * 1024;
+    private static final int MAX_EXPANSION = 16;
 
     /** The plaintext is padded to a multiple of this size, so that its length tells less about the content. */
     private static final int PADDING_BYTES = 1024;
@@ -65,7 +68,7 @@ public enum CompressedContentCodec {
                 .sum();
         long framedBytes = bodyBytes + (long) Integer.BYTES * content.entries().size();
         boolean countsCitations = this == LARGE_CLAIMS && !content.citations().isEmpty();
-        if ((bodyBytes < MIN_BYTES && !countsCitations) || framedBytes > MAX_BODY_BYTES) {
+        if ((bodyBytes < MIN_BYTES && !countsCitations) || framedBytes > maxBytes) {
             return Optional.empty();
         }
         byte[] manifest = withBodies(content, entry -> NO_BODY).bytes();
@@ -88,11 +91,16 @@ public enum CompressedContentCodec {
             deflater.finish();
             ByteBuffer plain = ByteBuffer.allocate(parts.length).put(MARKER).putInt(parts.length);
             deflater.deflate(plain);
-            int padded = (plain.position() + PADDING_BYTES - 1) / PADDING_BYTES * PADDING_BYTES;
+            int length = Math.max(plain.position(), minPlaintextBytes(parts.length));
+            int padded = (length + PADDING_BYTES - 1) / PADDING_BYTES * PADDING_BYTES;
             return deflater.finished() ? Optional.of(Arrays.copyOf(plain.array(), padded)) : Optional.empty();
         } finally {
             deflater.end();
         }
+    }
+
+    private static int minPlaintextBytes(int size) {
+        return size <= STANDARD_BYTES ? 0 : (size + MAX_EXPANSION - 1) / MAX_EXPANSION;
     }
 
     /** Returns whether a plaintext has the compressed form. The other form is JSON, which cannot start in this way. */
@@ -109,7 +117,7 @@ public enum CompressedContentCodec {
             return false;
         }
         int size = ByteBuffer.wrap(plain).getInt(1);
-        return size >= 0 && size <= maxBytes;
+        return size >= 0 && size <= maxBytes && plain.length >= minPlaintextBytes(size);
     }
 
     /**
@@ -121,7 +129,6 @@ public enum CompressedContentCodec {
         try {
             ByteBuffer parts = ByteBuffer.wrap(inflate(plain));
             Content manifest = Content.ofJson(nextPart(parts));
-            require(parts.remaining() <= MAX_BODY_BYTES);
             Content content = withBodies(manifest, entry -> {
                 require(entry.body().length() == 0);
                 return Bytes.of(nextPart(parts));

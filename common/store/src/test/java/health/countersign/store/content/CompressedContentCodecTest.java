@@ -56,8 +56,8 @@ class CompressedContentCodecTest {
 
         assertThat(codec.encode(withBody(new byte[8_191]))).isEmpty();
         assertThat(codec.encode(withBody(new byte[8_192]))).isPresent();
-        assertThat(codec.encode(withBody(new byte[CompressedContentCodec.MAX_BODY_BYTES - 1])))
-                .isEmpty();
+        int limit = codec == STANDARD ? CompressedContentCodec.STANDARD_BYTES : 4_000_000;
+        assertThat(codec.encode(withBody(new byte[limit - 1]))).isEmpty();
         assertThat(codec.encode(withBody(random))).isEmpty();
     }
 
@@ -86,7 +86,7 @@ class CompressedContentCodecTest {
                 plaintext(parts(manifest, "{}", "{}"), 0),
                 plaintext(parts(MANIFEST.formatted("e30"), "{}"), 0),
                 plaintext(new byte[] {-1, -1, -1, -1}, 0),
-                plaintext(parts(manifest, " ".repeat(CompressedContentCodec.MAX_BODY_BYTES)), 0));
+                plaintext(parts(manifest, " ".repeat(CompressedContentCodec.STANDARD_BYTES)), 0));
 
         assertThat(invalid)
                 .allSatisfy(
@@ -94,10 +94,10 @@ class CompressedContentCodecTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"STANDARD, 524288", "LARGE_CLAIMS, 2097152"})
+    @CsvSource({"STANDARD, 524288", "LARGE_CLAIMS, 4000000"})
     void expandsUpToTheLimitOfTheProtocolReference(CompressedContentCodec codec, int limit) throws IOException {
-        byte[] largest = plaintext(partsOfSize(limit), 0);
-        byte[] tooLarge = plaintext(partsOfSize(limit + 1), 0);
+        byte[] largest = Arrays.copyOf(plaintext(partsOfSize(limit), 0), 256 * KIB);
+        byte[] tooLarge = Arrays.copyOf(plaintext(partsOfSize(limit + 1), 0), 256 * KIB);
 
         assertThat(codec.accepts(largest)).isTrue();
         assertThat(codec.accepts(tooLarge)).isFalse();
@@ -107,6 +107,17 @@ class CompressedContentCodecTest {
         Content longer = new Content(content.seed(), "r2", content.entries(), content.facts(), List.of());
         assertThat(codec.encode(content).map(Content::of)).contains(content);
         assertThat(codec.encode(longer)).isEmpty();
+    }
+
+    @Test
+    void largeContentMayExpandAtMostSixteenfold() {
+        Content content = withBody(new byte[3_000_000]);
+
+        byte[] plain = LARGE_CLAIMS.encode(content).orElseThrow();
+
+        assertThat(Content.of(plain)).isEqualTo(content);
+        assertThat(plain.length).isBetween(3_000_000 / 16, 3_000_000 / 15);
+        assertThat(LARGE_CLAIMS.accepts(Arrays.copyOf(plain, 3_000_000 / 16))).isFalse();
     }
 
     @Test

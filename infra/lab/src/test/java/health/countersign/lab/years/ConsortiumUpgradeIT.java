@@ -56,16 +56,15 @@ class ConsortiumUpgradeIT {
 
     @Test
     void upgradeFrom030UnderLoadLosesNothingAndOldClientsKeepWorking() throws Exception {
-        upgradeUnderLoad("9781805c", this::enableNewFeatures);
+        upgradeUnderLoad("9781805c", "relocation");
     }
 
-    /** Release 0.4.0 has all of today's protocol features, so its upgrade needs no amendment. */
     @Test
     void upgradeFrom040UnderLoadLosesNothingAndOldClientsKeepWorking() throws Exception {
-        upgradeUnderLoad("41ea2709", () -> {});
+        upgradeUnderLoad("41ea2709", "large-claims");
     }
 
-    private void upgradeUnderLoad(String commit, Runnable afterLastUpgrade) throws Exception {
+    private void upgradeUnderLoad(String commit, String newFeature) throws Exception {
         LogConfigurator.quiet(false);
         try (ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
                 MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure);
@@ -80,7 +79,7 @@ class ConsortiumUpgradeIT {
             release.succeed(root, export("before.zip", infrastructure));
 
             upgradeOneProgramAtATime();
-            afterLastUpgrade.run();
+            enableNewFeatures(newFeature);
             assertThat(consortiumStatus()).doesNotContain("not enabled");
             awaitMoreChanges();
 
@@ -102,8 +101,8 @@ class ConsortiumUpgradeIT {
         FOUNDERS.forEach(consortium::awaitVersion);
     }
 
-    private void enableNewFeatures() {
-        assertThat(consortiumStatus()).contains("not enabled", "relocation");
+    private void enableNewFeatures(String newFeature) {
+        assertThat(consortiumStatus()).contains("not enabled", newFeature);
         // Two signatures are a majority, so the amendment could take effect before a third member signs it.
         consortium.amend("ward", "", "clinic");
         consortium.awaitVersion("clinic");
