@@ -7,6 +7,7 @@ import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.resource.CitableEntryFields;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +23,7 @@ public final class CardEntry {
     private final String name;
     private List<FoundReference> references;
     private CitableEntryFields fields;
+    private Set<String> lookupKeys;
 
     /**
      * Creates an entry.
@@ -85,6 +87,19 @@ public final class CardEntry {
             fields = CitableEntryFields.of(resource);
         }
         return fields;
+    }
+
+    /** Returns the keys under which rules can find this entry; see {@link LookupKeys#of}. */
+    public Set<String> lookupKeys() {
+        if (lookupKeys == null) {
+            lookupKeys = LookupKeys.of(resource);
+        }
+        return lookupKeys;
+    }
+
+    /** Returns whether this entry has at least one of the given lookup keys. */
+    public boolean hasAnyKey(Set<String> keys) {
+        return keys.stream().anyMatch(lookupKeys()::contains);
     }
 
     /**

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -75,19 +74,18 @@ public record ProposedChange(
     }
 
     /**
-     * Returns the card's other resources that have the same type as the given entry, in the state that they will have
-     * after this change. Resources that are canceled or entered in error are excluded.
+     * Returns the card's other resources that have the same type as the given entry and one of the {@link LookupKeys},
+     * in the state that they will have after this change. Resources that are canceled or entered in error are excluded.
      */
-    public Stream<CardEntry> activeSiblings(CardEntry entry, ReviewerCardView card) {
-        return siblings(entry, card).filter(other -> !other.isWithdrawn());
+    public Stream<CardEntry> activeSiblings(CardEntry entry, Set<String> keys, ReviewerCardView card) {
+        return siblings(entry, keys, card).filter(other -> !other.isWithdrawn());
     }
 
     /** Returns the resources of {@link #activeSiblings}, and also those that are canceled or entered in error. */
-    public Stream<CardEntry> siblings(CardEntry entry, ReviewerCardView card) {
-        Set<String> replaced = entries.stream().map(CardEntry::name).collect(Collectors.toSet());
-        return Stream.concat(
-                        card.entries(entry.type()).filter(other -> !replaced.contains(other.name())), entries.stream())
-                .filter(other -> other.type().equals(entry.type()))
+    public Stream<CardEntry> siblings(CardEntry entry, Set<String> keys, ReviewerCardView card) {
+        Stream<CardEntry> stored = card.entries(entry.type(), keys)
+                .filter(other -> entries.stream().noneMatch(own -> own.name().equals(other.name())));
+        return Stream.concat(stored, entries(entry.type()).stream().filter(other -> other.hasAnyKey(keys)))
                 .filter(other -> !other.name().equals(entry.name()));
     }
 

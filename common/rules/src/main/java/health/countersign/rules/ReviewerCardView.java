@@ -4,6 +4,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +37,14 @@ public interface ReviewerCardView {
 
     /** Returns the card's entries of a FHIR resource type, in the order in which this organization received them. */
     Stream<CardEntry> entries(String type);
+
+    /**
+     * Returns the entries of {@link #entries(String)} that have at least one of the given {@link LookupKeys}. Use this
+     * method for types of which a card can have thousands, because a view can answer it without reading them all.
+     */
+    default Stream<CardEntry> entries(String type, Set<String> keys) {
+        return entries(type).filter(entry -> entry.hasAnyKey(keys));
+    }
 
     /**
      * Returns whether this organization can read every section. Only then does a failed lookup prove that a resource is

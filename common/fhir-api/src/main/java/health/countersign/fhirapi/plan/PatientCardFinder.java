@@ -109,7 +109,7 @@ public final class PatientCardFinder {
         return Stream.concat(
                 resources.ofCard(card, PATIENT).stream()
                         .map(stored -> new KnownPatient(stored.id(), resources.tree(stored))),
-                patients(entries.proposed(card, true)));
+                patients(entries.proposed(card, PATIENT, true)));
     }
 
     private static Stream<KnownPatient> patients(List<EntryVersion> entries) {

@@ -104,8 +104,7 @@ final class DuplicateCardLinkBuilder {
      */
     private boolean hasPendingLink(CardId card, CurrentResourceVersion patient) {
         String name = PATIENT + "/" + FhirIdAndSearchIndex.globalId(patient.card(), PATIENT, patient.id());
-        return entries.proposed(card, true).stream()
-                .filter(entry -> entry.type().equals(PATIENT))
+        return entries.proposed(card, PATIENT, true).stream()
                 .anyMatch(entry -> FhirJsonCodec.read(entry.body())
                         .path("link")
                         .findValuesAsText("reference")

@@ -259,8 +259,6 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     }
 
     private Stream<EntryVersion> proposed(boolean includeSubmitted) {
-        return new EntryTable(session)
-                .proposed(card, includeSubmitted).stream()
-                        .filter(entry -> entry.type().equals(PermittingConsent.TYPE));
+        return new EntryTable(session).proposed(card, PermittingConsent.TYPE, includeSubmitted).stream();
     }
 }

@@ -11,13 +11,14 @@ import health.countersign.rules.ReviewerCardView;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.entry.EntryTable.LiveVersion;
+import health.countersign.store.entry.EntryTable.VersionLocation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,13 +32,11 @@ public final class StoredCardView implements ReviewerCardView {
     private final CardId card;
     private final Set<ChangeId> dependencies;
     private final boolean includeOwn;
-    /** Caches the entry that each reference resolves to, because several review rules look up the same references. */
-    private final Map<FhirReference, Optional<EntryVersion>> resolved = new HashMap<>();
+    /** Caches the versions that each id can resolve to, because several review rules look up the same references. */
+    private final Map<String, List<LiveVersion>> versionsById = new HashMap<>();
 
-    private final Map<FhirReference, Optional<EntryVersion>> committed = new HashMap<>();
     private final Map<String, List<CardEntry>> entriesByType = new HashMap<>();
-    private List<EntryVersion> proposed;
-    private Map<String, List<EntryVersion>> proposedById;
+    private final Map<String, EntryKeyIndex> indexesByType = new HashMap<>();
 
     private StoredCardView(
             LocalMember self,
@@ -91,7 +90,7 @@ public final class StoredCardView implements ReviewerCardView {
 
     /** Returns the entry version that a reference resolves to. */
     public Optional<EntryVersion> stored(FhirReference reference) {
-        return reference.isLocal() ? resolved.computeIfAbsent(reference, this::resolve) : Optional.empty();
+        return reference.isLocal() ? resolve(reference) : Optional.empty();
     }
 
     @Override
@@ -119,23 +118,18 @@ public final class StoredCardView implements ReviewerCardView {
     }
 
     private List<EntryVersion> proposed(FhirReference reference) {
-        if (proposedById == null) {
-            proposedById = proposed().stream().collect(Collectors.groupingBy(EntryVersion::id));
-        }
-        return proposedById.getOrDefault(reference.id(), List.of()).stream()
-                .filter(entry -> reference.refersTo(entry.type(), entry.id()))
-                .toList();
-    }
-
-    private List<EntryVersion> proposed() {
-        if (proposed == null) {
-            proposed = entries.proposed(card, includeOwn);
-        }
-        return proposed;
+        return versions(reference, true).toList();
     }
 
     private Optional<EntryVersion> current(FhirReference reference) {
-        return committed.computeIfAbsent(reference, key -> entries.current(card, key.type(), key.id()));
+        return versions(reference, false).findFirst();
+    }
+
+    private Stream<EntryVersion> versions(FhirReference reference, boolean proposed) {
+        return versionsById.computeIfAbsent(reference.id(), id -> entries.liveVersions(card, id, includeOwn)).stream()
+                .filter(live -> live.proposed() == proposed)
+                .map(LiveVersion::version)
+                .filter(entry -> reference.refersTo(entry.type(), entry.id()));
     }
 
     private boolean isDependency(EntryVersion entry) {
@@ -144,20 +138,38 @@ public final class StoredCardView implements ReviewerCardView {
 
     @Override
     public Stream<CardEntry> entries(String type) {
-        return entriesByType.computeIfAbsent(type, this::list).stream();
+        return entriesByType
+                .computeIfAbsent(
+                        type,
+                        key -> locate(type).stream()
+                                .map(version -> resources.entry(load(version)))
+                                .toList())
+                .stream();
     }
 
-    private List<CardEntry> list(String type) {
-        Map<String, EntryVersion> latest = new LinkedHashMap<>();
-        entries.current(card, type).forEach(entry -> latest.put(entry.name(), entry));
-        proposed().stream().filter(entry -> entry.type().equals(type)).forEach(entry -> {
-            EntryVersion existing = latest.get(entry.name());
-            boolean keep = existing != null && isDependency(existing) && !isDependency(entry);
+    @Override
+    public Stream<CardEntry> entries(String type, Set<String> keys) {
+        return indexesByType
+                .computeIfAbsent(type, key -> new EntryKeyIndex(locate(type), resources, this::load))
+                .find(keys);
+    }
+
+    /** Returns the versions that this view shows of the entries of a type. */
+    private List<VersionLocation> locate(String type) {
+        Map<String, VersionLocation> latest = new LinkedHashMap<>();
+        entries.currentLocations(card, type).forEach(version -> latest.put(version.id(), version));
+        entries.proposed(card, type, includeOwn).forEach(entry -> {
+            VersionLocation existing = latest.get(entry.id());
+            boolean keep = existing != null && dependencies.contains(existing.change()) && !isDependency(entry);
             if (!keep) {
-                latest.put(entry.name(), entry);
+                latest.put(entry.id(), new VersionLocation(entry.id(), entry.change(), entry.position()));
             }
         });
-        return latest.values().stream().map(resources::entry).toList();
+        return List.copyOf(latest.values());
+    }
+
+    private EntryVersion load(VersionLocation version) {
+        return entries.at(version.change(), version.position()).orElseThrow();
     }
 
     private static Optional<EntryVersion> last(Stream<EntryVersion> versions) {

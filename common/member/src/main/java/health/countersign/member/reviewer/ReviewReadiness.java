@@ -71,7 +71,6 @@ enum ReviewReadiness {
     private static boolean hasPatient(SqlSession session, CardId card) {
         EntryTable entries = new EntryTable(session);
         return !entries.current(card, PATIENT).isEmpty()
-                || entries.proposed(card, false).stream()
-                        .anyMatch(entry -> entry.type().equals(PATIENT));
+                || !entries.proposed(card, PATIENT, false).isEmpty();
     }
 }

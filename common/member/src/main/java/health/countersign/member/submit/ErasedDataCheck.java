@@ -113,10 +113,8 @@ public record ErasedDataCheck(SqlSession session) {
     private Stream<JsonNode> patients(CardId card) {
         EntryTable entries = new EntryTable(session);
         List<EntryTable.EntryVersion> committed = entries.current(card, PATIENT);
-        return (committed.isEmpty() ? entries.proposed(card, true) : committed)
-                .stream()
-                        .filter(entry -> entry.type().equals(PATIENT))
-                        .flatMap(entry -> FhirJsonCodec.tryRead(entry.body().array()).stream());
+        return (committed.isEmpty() ? entries.proposed(card, PATIENT, true) : committed)
+                .stream().flatMap(entry -> FhirJsonCodec.tryRead(entry.body().array()).stream());
     }
 
     private static ProblemException patientErased() {

@@ -35,7 +35,7 @@ public final class ClaimReplacementFinder {
     /** Returns the claim that replaces the given one. */
     static Optional<CardEntry> of(CardEntry claim, ProposedChange change, ReviewerCardView card) {
         return claim.type().equals(CLAIM)
-                ? change.siblings(claim, card)
+                ? change.siblings(claim, ReferencedClaimResolver.keysOf(claim), card)
                         .filter(other -> replaces(other.resource(), claim.resource()))
                         .findFirst()
                 : Optional.empty();

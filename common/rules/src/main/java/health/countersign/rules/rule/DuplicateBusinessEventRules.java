@@ -5,6 +5,7 @@ import static health.countersign.rules.ReviewRule.perEntry;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.TouchKey;
 import health.countersign.rules.CardEntry;
+import health.countersign.rules.LookupKeys;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.ReviewerCardView;
@@ -12,9 +13,8 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -98,9 +98,7 @@ public final class DuplicateBusinessEventRules {
      * can therefore be submitted again.
      */
     private static boolean isDuplicate(CardEntry entry, ProposedChange change, ReviewerCardView card) {
-        Predicate<CardEntry> sameFact = sameFact(entry, change, card);
-        List<CardEntry> others = change.activeSiblings(entry, card)
-                .filter(sameFact)
+        List<CardEntry> others = possibleDuplicates(entry, change, card)
                 .filter(other ->
                         !ClaimReplacementFinder.state(other, change, card).isClosed())
                 .toList();
@@ -114,19 +112,24 @@ public final class DuplicateBusinessEventRules {
     }
 
     /**
-     * Returns a predicate that selects possible duplicates of the given entry. Two claims are possible duplicates if
+     * Returns the active possible duplicates of the given entry. Two claims are possible duplicates if
      * they bill the same care. Two claim responses are possible duplicates if they respond to the same claim. If a
      * claim references no care on the card, only its exact copies are selected.
      */
-    private static Predicate<CardEntry> sameFact(CardEntry entry, ProposedChange change, ReviewerCardView card) {
+    private static Stream<CardEntry> possibleDuplicates(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         if (!entry.type().equals("Claim")) {
-            Optional<String> bill = ReferencedClaimResolver.id(entry, change, card);
-            return other -> bill.isPresent() && bill.equals(ReferencedClaimResolver.id(other, change, card));
+            return ReferencedClaimResolver.othersForSameClaim(entry, change, card);
         }
         Set<String> billed = UniquenessKeyBuilder.of(entry, change);
-        return billed.isEmpty()
-                ? other -> DuplicateClaimDetector.isCopy(entry, other)
-                : other -> !Collections.disjoint(UniquenessKeyBuilder.of(other, change), billed);
+        if (billed.isEmpty()) {
+            return change.activeSiblings(entry, Set.of(LookupKeys.ofContent(entry.resource())), card)
+                    .filter(other -> DuplicateClaimDetector.isCopy(entry, other));
+        }
+        Set<String> careIds = billed.stream()
+                .map(fact -> fact.substring(fact.indexOf('/') + 1))
+                .collect(Collectors.toSet());
+        return change.activeSiblings(entry, careIds, card)
+                .filter(other -> !Collections.disjoint(UniquenessKeyBuilder.of(other, change), billed));
     }
 
     private static Set<String> requiredTouches(CardEntry entry, ProposedChange change) {

@@ -8,6 +8,7 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Money;
 import health.countersign.rules.CardEntry;
+import health.countersign.rules.LookupKeys;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
@@ -97,7 +98,8 @@ final class DuplicateClaimDetector {
      * example, when the same claim is sent twice.
      */
     static boolean isCopy(CardEntry claim, CardEntry other) {
-        return isBill(claim.resource()) && content(claim).equals(content(other));
+        return isBill(claim.resource())
+                && LookupKeys.content(claim.resource()).equals(LookupKeys.content(other.resource()));
     }
 
     /** Returns whether two coverages differ. Two policies of one payer have the same display, but other member ids. */
@@ -141,11 +143,6 @@ final class DuplicateClaimDetector {
 
     private static boolean areDistinct(Set<String> one, Set<String> other) {
         return !one.isEmpty() && !other.isEmpty() && Collections.disjoint(one, other);
-    }
-
-    private static JsonNode content(CardEntry entry) {
-        ObjectNode copy = entry.resource().deepCopy();
-        return copy.without(List.of("id", "meta", "text"));
     }
 
     /**

@@ -59,10 +59,10 @@ public final class PaymentRules {
         return noticeRule(
                 "paid-twice",
                 "This payment has already been recorded for the claim.",
-                (notice, change, card) ->
-                        otherPayments(notice, change, card).anyMatch(other -> samePayment(other, notice))
-                                ? Stream.of("/payment")
-                                : Stream.empty());
+                (notice, change, card) -> ReferencedClaimResolver.othersForSameClaim(notice, change, card)
+                                .anyMatch(other -> samePayment(other, notice))
+                        ? Stream.of("/payment")
+                        : Stream.empty());
     }
 
     /**
@@ -192,13 +192,6 @@ public final class PaymentRules {
         return ReferencedClaimResolver.find(request, change, card).isPresent();
     }
 
-    /** Returns the other active payments of the same claim. */
-    private static Stream<CardEntry> otherPayments(CardEntry notice, ProposedChange change, ReviewerCardView card) {
-        Optional<String> bill = ReferencedClaimResolver.id(notice, change, card);
-        return change.activeSiblings(notice, card)
-                .filter(other -> bill.isPresent() && bill.equals(ReferencedClaimResolver.id(other, change, card)));
-    }
-
     /**
      * Returns whether two resources record the same payment. If both have identifiers, at least one identifier must
      * match. If either has no identifier, the amount and the date must match.
@@ -231,7 +224,7 @@ public final class PaymentRules {
         if (total.isEmpty() || own.filter(total.get()::isComparable).isEmpty()) {
             return false;
         }
-        Money paid = Stream.concat(Stream.of(notice), otherPayments(notice, change, card))
+        Money paid = Stream.concat(Stream.of(notice), ReferencedClaimResolver.othersForSameClaim(notice, change, card))
                 .flatMap(payment -> amount(payment).stream())
                 .filter(total.get()::isComparable)
                 .reduce(Money::plus)

@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.CardEntry;
+import health.countersign.rules.LookupKeys;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +48,7 @@ final class ReferencedClaimResolver {
      * business identifier instead of an id, the resource is looked up by that identifier. If the lookup finds nothing,
      * returns the identifier itself.
      */
-    static Optional<String> id(CardEntry entry, ProposedChange change, ReviewerCardView card) {
+    private static Optional<String> id(CardEntry entry, ProposedChange change, ReviewerCardView card) {
         JsonNode reference = entry.resource().path(FIELDS.getOrDefault(entry.type(), ""));
         String text = reference.path("reference").asText("");
         if (!text.isEmpty()) {
@@ -56,6 +59,38 @@ final class ReferencedClaimResolver {
                 .or(() -> Identifier.at(reference, "identifier").stream()
                         .map(Identifier::toString)
                         .findFirst());
+    }
+
+    /**
+     * Returns the other active claim responses or payments of the same type that refer to the same claim or invoice,
+     * whether by id or by identifier.
+     */
+    static Stream<CardEntry> othersForSameClaim(CardEntry entry, ProposedChange change, ReviewerCardView card) {
+        return id(entry, change, card).stream().flatMap(bill -> {
+            Set<String> keys = new HashSet<>(Set.of(bill));
+            field(entry)
+                    .ifPresent(field -> keys.addAll(
+                            LookupKeys.ofIdentifiers(entry.resource().path(field))));
+            payables(Set.of(bill), change, card)
+                    .filter(payable -> payable.id().equals(bill))
+                    .forEach(payable -> keys.addAll(keysOf(payable)));
+            return change.activeSiblings(entry, keys, card)
+                    .filter(other -> id(other, change, card).equals(Optional.of(bill)));
+        });
+    }
+
+    /** Returns the lookup keys of all resources that refer to the given one, whether by id or by identifier. */
+    static Set<String> keysOf(CardEntry target) {
+        Set<String> keys = new HashSet<>(LookupKeys.ofIdentifiers(target.resource()));
+        keys.add(target.id());
+        return keys;
+    }
+
+    private static Stream<CardEntry> payables(Set<String> keys, ProposedChange change, ReviewerCardView card) {
+        return PAYABLE.stream()
+                .flatMap(type -> Stream.concat(
+                        change.entries(type).stream().filter(entry -> entry.hasAnyKey(keys)),
+                        card.entries(type, keys)));
     }
 
     /** Finds the Claim, Invoice, Account or ChargeItem that a reference points to, in the change or on the card. */
@@ -74,11 +109,7 @@ final class ReferencedClaimResolver {
             JsonNode reference, ProposedChange change, ReviewerCardView card) {
         return !reference.has("identifier")
                 ? Optional.empty()
-                : PAYABLE.stream()
-                        .flatMap(type -> Stream.concat(
-                                change.entries().stream()
-                                        .filter(entry -> entry.type().equals(type)),
-                                card.entries(type)))
+                : payables(LookupKeys.ofIdentifiers(reference), change, card)
                         .filter(entry -> Identifier.anyMatch(entry.resource(), reference, Identifier::matches))
                         .min(Comparator.comparing(CardEntry::isWithdrawn));
     }

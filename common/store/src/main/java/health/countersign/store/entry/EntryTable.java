@@ -30,7 +30,9 @@ public record EntryTable(SqlSession session) {
      * the query first looks up the pending changes in the table {@code pending_touches}.
      */
     private static final String PROPOSED = SELECT + " WHERE e.ord IN (SELECT ord FROM pending_touches WHERE card = ?)"
-            + " AND p.state IN (?, 'pending', 'endorsed') ORDER BY p.ord, e.place";
+            + " AND p.state IN (?, 'pending', 'endorsed')";
+
+    private static final String IN_ORDER = " ORDER BY p.ord, e.place";
 
     /** One version of an entry. */
     public record EntryVersion(ChangeId change, int position, Section section, String type, String id, Bytes body) {
@@ -158,6 +160,19 @@ public record EntryTable(SqlSession session) {
         return session.list(CURRENT + " AND c.type = ?", EntryTable::row, card.value(), type);
     }
 
+    /** The id of an entry, and the position of one of its versions in a change. */
+    public record VersionLocation(String id, ChangeId change, int position) {}
+
+    /** Works like {@link #current(CardId, String)}, but does not read the entries' bodies. */
+    public List<VersionLocation> currentLocations(CardId card, String type) {
+        return session.list(
+                "SELECT c.id, p.change_id, c.place FROM current_entries c JOIN proposals p ON p.ord = c.ord"
+                        + " WHERE c.card = ? AND c.type = ?",
+                row -> new VersionLocation(row.getString(1), new ChangeId(row.getString(2)), row.getInt(3)),
+                card.value(),
+                type);
+    }
+
     /** Returns the committed entry with the given id and, if specified, type. */
     public Optional<EntryVersion> current(CardId card, Optional<String> type, String id) {
         return type.isPresent()
@@ -178,8 +193,44 @@ public record EntryTable(SqlSession session) {
      *     in Kafka yet
      */
     public List<EntryVersion> proposed(CardId card, boolean includeSubmitted) {
-        ProposalState first = includeSubmitted ? ProposalState.SUBMITTED : ProposalState.PENDING;
-        return session.list(PROPOSED, EntryTable::row, card.value(), first.wire());
+        return session.list(PROPOSED + IN_ORDER, EntryTable::row, card.value(), firstState(includeSubmitted));
+    }
+
+    /**
+     * Works like {@link #proposed(CardId, boolean)} for one type. An organization that is behind can have a whole
+     * record in undecided proposals, so code that runs for every change must not read all of them.
+     */
+    public List<EntryVersion> proposed(CardId card, String type, boolean includeSubmitted) {
+        return session.list(
+                PROPOSED + " AND e.type = ?" + IN_ORDER,
+                EntryTable::row,
+                card.value(),
+                firstState(includeSubmitted),
+                type);
+    }
+
+    /** A version of an entry that is either in an undecided proposal, or committed and current. */
+    public record LiveVersion(EntryVersion version, boolean proposed) {}
+
+    /**
+     * Returns the current and the proposed versions of the entries that have an id, oldest first.
+     *
+     * @param includeSubmitted see {@link #proposed(CardId, boolean)}
+     */
+    public List<LiveVersion> liveVersions(CardId card, String id, boolean includeSubmitted) {
+        return session.list(
+                "SELECT " + COLUMNS + ", p.state FROM entries e JOIN proposals p ON p.ord = e.ord"
+                        + " WHERE e.card = ? AND e.id = ? AND (p.state IN (?, 'pending', 'endorsed')"
+                        + " OR EXISTS (SELECT 1 FROM current_entries c WHERE c.card = e.card AND c.type = e.type"
+                        + " AND c.id = e.id AND c.ord = e.ord))" + IN_ORDER,
+                row -> new LiveVersion(row(row), !row.getString(7).equals(ProposalState.COMMITTED.wire())),
+                card.value(),
+                id,
+                firstState(includeSubmitted));
+    }
+
+    private static String firstState(boolean includeSubmitted) {
+        return (includeSubmitted ? ProposalState.SUBMITTED : ProposalState.PENDING).wire();
     }
 
     /**
