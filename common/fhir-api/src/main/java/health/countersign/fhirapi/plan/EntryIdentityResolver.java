@@ -26,6 +26,7 @@ final class EntryIdentityResolver {
 
     private final BundlePlanningWorkspace plans;
     private final ResourceRepository resources;
+    private final FhirResourceRenderer renderer;
     private final ResourceToEntryConverter reader;
     private final StoredResourceMatcher matcher;
     private final PatientCardFinder people;
@@ -42,6 +43,7 @@ final class EntryIdentityResolver {
             StoredResourceMatcher matcher) {
         this.plans = plans;
         this.resources = new ResourceRepository(session);
+        this.renderer = new FhirResourceRenderer(resources);
         this.reader = reader;
         this.matcher = matcher;
         this.people = new PatientCardFinder(session, bundle.sender().caller().organization());
@@ -140,8 +142,7 @@ final class EntryIdentityResolver {
             plans.disclosedCards().add(stored.card());
             entryPlan.bindTo(stored);
             if (!entryPlan.entry.isUpdate()) {
-                entryPlan.respondWith(
-                        responses.existing(new FhirResourceRenderer(resources).render(stored), plans.isSingle()));
+                entryPlan.respondWith(responses.existing(renderer.render(stored), plans.isSingle()));
             }
         });
         match.twin().map(plans::get).ifPresent(twin -> {

@@ -31,6 +31,7 @@ import java.util.TreeMap;
 final class EntryWriteDecider {
     private final BundlePlanningWorkspace plans;
     private final ResourceRepository resources;
+    private final FhirResourceRenderer renderer;
     private final Sender sender;
     private final OrganizationId self;
     private final ResourceToEntryConverter reader;
@@ -54,6 +55,7 @@ final class EntryWriteDecider {
         this.resources = resources;
         this.sender = sender;
         this.self = sender.caller().organization();
+        this.renderer = new FhirResourceRenderer(resources);
         this.reader = reader;
         this.writable = writable;
         this.directory = new DirectoryReferenceResolver(resources, plans);
@@ -110,7 +112,7 @@ final class EntryWriteDecider {
             Optional<String> seen = classifier.seenVersion(entryPlan.item.sent().tree(), entryPlan.entry.ifMatch());
             entryPlan.keptLabel = classifier.labelToKeep(resources.session(), entryPlan.tree(), seen);
             boolean copy = !classifier.isOurs() && !entryPlan.entry.isUpdate();
-            RenderedResource current = new FhirResourceRenderer(resources).render(stored);
+            RenderedResource current = renderer.render(stored);
             if (copy
                     || !isChange(entryPlan, decision, classifier, seen)
                     || ServerAssignedFieldRemover.isEchoOf(current, entryPlan.tree())) {

@@ -8,8 +8,11 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,25 +23,42 @@ import java.util.stream.Stream;
  * a random id, or kept the id from the imported file and added a twelve-digit suffix where needed.
  */
 final class LegacyEntryMatcher {
-    private final Map<JsonNode, List<CurrentResourceVersion>> byContent = new HashMap<>();
-    private final Map<String, List<Candidate>> byIdentifier = new HashMap<>();
-    private final Map<String, Candidate> byId = new HashMap<>();
+    private final ResourceRepository resources;
+    private final List<CurrentResourceVersion> stored;
+    /** The ids of the stored resources, each also without a legacy suffix. */
+    private final Set<String> sentIds = new HashSet<>();
 
-    private record Candidate(CurrentResourceVersion resource, JsonNode tree) {}
+    private final boolean hasRandomIds;
+    /** The stored resources by the hash code of their content. Parsed resources would take too much memory. */
+    private final Map<Integer, List<CurrentResourceVersion>> byContent = new HashMap<>();
+
+    private final Map<String, List<CurrentResourceVersion>> byIdentifier = new HashMap<>();
+    private final Map<String, CurrentResourceVersion> byId = new HashMap<>();
 
     LegacyEntryMatcher(ResourceRepository resources, CardId card, String type) {
-        for (CurrentResourceVersion stored : resources.ofCard(card, type)) {
-            JsonNode tree = resources.tree(stored);
-            Candidate named = new Candidate(stored, tree);
-            byId.put(stored.id(), named);
+        this.resources = resources;
+        this.stored = resources.ofCard(card, type);
+        stored.forEach(resource -> sentIds.addAll(SourceResourceIdentity.legacySentIds(resource.id())));
+        this.hasRandomIds = stored.stream().anyMatch(resource -> SourceResourceIdentity.isRandom(resource.id()));
+    }
+
+    /** Reads all stored resources of the type, which most imports never need. */
+    private void buildIndexes() {
+        for (CurrentResourceVersion resource : stored) {
+            JsonNode tree = resources.tree(resource);
+            byId.put(resource.id(), resource);
             byContent
-                    .computeIfAbsent(ServerAssignedFieldRemover.withoutReferences(tree), key -> new ArrayList<>())
-                    .add(stored);
+                    .computeIfAbsent(content(tree).hashCode(), key -> new ArrayList<>())
+                    .add(resource);
             identifiers(tree)
                     .forEach(identifier -> byIdentifier
                             .computeIfAbsent(identifier, key -> new ArrayList<>())
-                            .add(named));
+                            .add(resource));
         }
+    }
+
+    private static JsonNode content(JsonNode resource) {
+        return ServerAssignedFieldRemover.withoutReferences(resource);
     }
 
     private static Stream<String> identifiers(JsonNode entry) {
@@ -57,20 +77,30 @@ final class LegacyEntryMatcher {
      * </ul>
      */
     Stream<CurrentResourceVersion> candidates(SourceResourceIdentity source, JsonNode entry) {
-        if (byId.isEmpty()) {
+        if (!sentIds.contains(source.sent()) && !(hasRandomIds && source.mayHaveRandomLegacyId())) {
             return Stream.empty();
         }
-        Stream<CurrentResourceVersion> same =
-                byContent.getOrDefault(ServerAssignedFieldRemover.withoutReferences(entry), List.of()).stream();
-        Stream<CurrentResourceVersion> numbered = identifiers(entry)
-                .flatMap(identifier -> byIdentifier.getOrDefault(identifier, List.of()).stream())
-                .filter(stored -> ResourceIdCollisionDetector.sameCode(entry, stored.tree()))
-                .map(Candidate::resource);
-        Stream<CurrentResourceVersion> named = Stream.ofNullable(byId.get(source.sent()))
-                .filter(stored -> ResourceIdCollisionDetector.isCertainMatch(entry, stored.tree()))
-                .map(Candidate::resource);
-        return Stream.of(same, numbered, named)
-                .flatMap(found -> found)
-                .filter(stored -> source.mayBeLegacyId(stored.id()));
+        if (byId.isEmpty()) {
+            buildIndexes();
+        }
+        JsonNode content = content(entry);
+        Stream<CurrentResourceVersion> same = matching(
+                source,
+                byContent.getOrDefault(content.hashCode(), List.of()).stream(),
+                tree -> content(tree).equals(content));
+        Stream<CurrentResourceVersion> numbered = matching(
+                source,
+                identifiers(entry).flatMap(identifier -> byIdentifier.getOrDefault(identifier, List.of()).stream()),
+                tree -> ResourceIdCollisionDetector.sameCode(entry, tree));
+        Stream<CurrentResourceVersion> named = matching(
+                source,
+                Stream.ofNullable(byId.get(source.sent())),
+                tree -> ResourceIdCollisionDetector.isCertainMatch(entry, tree));
+        return Stream.of(same, numbered, named).flatMap(found -> found);
+    }
+
+    private Stream<CurrentResourceVersion> matching(
+            SourceResourceIdentity source, Stream<CurrentResourceVersion> found, Predicate<JsonNode> matches) {
+        return found.filter(resource -> source.mayBeLegacyId(resource.id()) && matches.test(resources.tree(resource)));
     }
 }

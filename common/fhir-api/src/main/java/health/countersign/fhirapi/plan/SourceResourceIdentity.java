@@ -4,6 +4,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
  */
 record SourceResourceIdentity(String id, String address, String sent, boolean isGlobal) {
     private static final String UUID_URN = "urn:uuid:";
+    private static final int LEGACY_SUFFIX_LENGTH = "-0123456789ab".length();
     private static final Pattern VERSION = Pattern.compile("/_history/[^/]*$");
     private static final Pattern RANDOM =
             Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}");
@@ -71,9 +73,24 @@ record SourceResourceIdentity(String id, String address, String sent, boolean is
 
     /** Returns whether an older Countersign release could have stored this resource under the given id. */
     boolean mayBeLegacyId(String stored) {
-        return stored.equals(sent)
-                || (stored.startsWith(sent + "-") && stored.length() == sent.length() + 1 + 12)
-                || (!address.equals(id) && RANDOM.matcher(stored).matches());
+        return legacySentIds(stored).contains(sent) || (mayHaveRandomLegacyId() && isRandom(stored));
+    }
+
+    /** Returns whether an older release would have chosen a random id for this resource. */
+    boolean mayHaveRandomLegacyId() {
+        return !address.equals(id);
+    }
+
+    static boolean isRandom(String stored) {
+        return RANDOM.matcher(stored).matches();
+    }
+
+    /** Returns the ids in a file from which an older release could have derived the given stored id. */
+    static List<String> legacySentIds(String stored) {
+        int suffix = stored.length() - LEGACY_SUFFIX_LENGTH;
+        return suffix >= 0 && stored.charAt(suffix) == '-'
+                ? List.of(stored, stored.substring(0, suffix))
+                : List.of(stored);
     }
 
     static String uuid(String text) {

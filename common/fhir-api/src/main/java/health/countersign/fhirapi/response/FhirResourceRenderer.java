@@ -26,6 +26,8 @@ import java.util.function.Function;
 /**
  * Renders card entries as FHIR resources for clients. It sets the ids and versions that the entries have on this server
  * and rewrites references so that this server can resolve them. All other bytes stay exactly as they were signed.
+ *
+ * <p>Use one instance for all resources of a request, because the first Claim of a card reads the card's other claims.
  */
 public final class FhirResourceRenderer {
     private static final String META = "meta";
