@@ -93,7 +93,17 @@ public final class FhirApi {
         router.route("/fhir/*").handler(requests::refuseUnsupported);
         new BinaryApi(store, requests, member.files(), uploads, auditor).mount(router);
         read.mount(router);
-        new FhirWriteApi(store, requests, writer, read, auditor, validation, member.clock(), attachments).mount(router);
+        new FhirWriteApi(
+                        store,
+                        requests,
+                        writer,
+                        read,
+                        auditor,
+                        validation,
+                        member.clock(),
+                        attachments,
+                        new LargeBundleQueue<>())
+                .mount(router);
     }
 
     private void metadata(RoutingContext context, Optional<SmartConfiguration> smart) {

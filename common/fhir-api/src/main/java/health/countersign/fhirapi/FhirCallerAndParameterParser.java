@@ -10,6 +10,7 @@ import health.countersign.member.api.RequestParameterParser;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.GzipCodec;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
@@ -78,7 +79,8 @@ public record FhirCallerAndParameterParser(
                 prefers(context, "return=minimal"),
                 RequestParameterParser.registration(context),
                 originalSender(request),
-                RequestSpan.of(context));
+                RequestSpan.of(context),
+                Cancellation.of(context));
     }
 
     private static Optional<String> originalSender(HttpServerRequest request) {

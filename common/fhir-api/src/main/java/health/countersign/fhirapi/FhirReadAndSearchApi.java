@@ -15,6 +15,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
@@ -60,7 +61,8 @@ public record FhirReadAndSearchApi(
                         request,
                         searchVisibility,
                         requests.baseUrl(context),
-                        PurposeOfUseParser.of(context.request()))
+                        PurposeOfUseParser.of(context.request()),
+                        Cancellation.of(context))
                 .compose(result -> store.compute(() -> respond(result, ifNoneMatch)))
                 .compose(response -> requests.send(context, response));
     }
@@ -75,7 +77,7 @@ public record FhirReadAndSearchApi(
         ReadRequest request = ReadRequest.of(
                 SearchQuery.path(parts[0]), SearchQuery.parameters(parts.length > 1 ? parts[1] : ""), false);
         BundleResponseEntryBuilder responses = new BundleResponseEntryBuilder(baseUrl);
-        return read(caller, request, OrganizationDataVisibility.of(self, false), baseUrl, purpose)
+        return read(caller, request, OrganizationDataVisibility.of(self, false), baseUrl, purpose, Cancellation.NEVER)
                 .map(result -> result.resource()
                         .map(found -> responses.read(found, result.page().warnings()))
                         .orElseGet(() -> responses.searchResult(result.page().bundle())));
@@ -91,9 +93,12 @@ public record FhirReadAndSearchApi(
             ReadRequest request,
             OrganizationDataVisibility searchVisibility,
             String baseUrl,
-            Optional<String> purpose) {
-        return store.read(session -> request.action()
-                        .apply(reader(session, caller, request.permission(), searchVisibility, baseUrl)))
+            Optional<String> purpose,
+            Cancellation cancellation) {
+        return store.read(
+                        cancellation,
+                        session -> request.action()
+                                .apply(reader(session, caller, request.permission(), searchVisibility, baseUrl)))
                 .compose(result -> auditor.record(
                                 caller,
                                 result.page().cards(),

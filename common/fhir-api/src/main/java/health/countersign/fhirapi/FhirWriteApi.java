@@ -31,16 +31,19 @@ import health.countersign.store.proposal.IdempotencyKeyTable.StoredResult;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The FHIR write endpoints. Every request, even for a single resource, is processed as a Bundle. The Bundle is
@@ -54,19 +57,23 @@ record FhirWriteApi(
         AccessAuditor auditor,
         BaseDefinitionValidator validation,
         InstantSource clock,
-        AttachmentExtractor attachments) {
+        AttachmentExtractor attachments,
+        LargeBundleQueue<FhirWriteApi.WriteResult> queue) {
     /** The maximum number of attempts to process a write request that conflicts with concurrent requests. */
     private static final int MAX_ATTEMPTS = 5;
+    /** The request headers that can affect the result of a write, or its entry in the audit log. */
+    private static final List<String> RESULT_HEADERS =
+            List.of("prefer", "content-encoding", "if-match", "if-none-exist", "x-purpose-of-use", "x-original-sender");
 
     /** A Bundle that has been written, together with the response for each of its entries. */
-    private record WriteResult(
+    record WriteResult(
             BundleRequest bundle, BundlePlan plan, BundleExecutor executor, Map<Integer, ObjectNode> responses) {}
 
     void mount(Router router) {
         router.post("/fhir").handler(context -> {
             Sender sender = requests.sender(context, false);
             Supplier<byte[]> body = FhirCallerAndParameterParser.body(context);
-            write(context, () -> BundleRequest.read(sender, body.get()));
+            write(context, sender, () -> BundleRequest.read(sender, body.get()));
         });
         router.post("/fhir/:type")
                 .handler(context ->
@@ -90,13 +97,16 @@ record FhirWriteApi(
         String url = FhirCallerAndParameterParser.type(context) + rest;
         Supplier<byte[]> body = FhirCallerAndParameterParser.body(context);
         String method = context.request().method().name();
-        write(context, () -> BundleRequest.single(sender, method, url, ifNoneExist, ifMatch, body.get()));
+        write(context, sender, () -> BundleRequest.single(sender, method, url, ifNoneExist, ifMatch, body.get()));
     }
 
-    private void write(RoutingContext context, Callable<BundleRequest> parser) {
-        store.compute(parser)
-                .compose(this::applyPatches)
-                .compose(this::execute)
+    private void write(RoutingContext context, Sender sender, Callable<BundleRequest> parser) {
+        queue.process(
+                        identify(context, sender),
+                        sender.cancellation(),
+                        onPlanned -> store.compute(parser)
+                                .compose(this::applyPatches)
+                                .compose(request -> execute(request, onPlanned)))
                 .compose(this::storeOriginal)
                 .compose(this::warnOfDuplicates)
                 .compose(result -> auditReads(result)
@@ -109,12 +119,23 @@ record FhirWriteApi(
                 .onFailure(context::fail);
     }
 
-    private Future<WriteResult> execute(BundleRequest request) {
+    private static LargeBundleQueue.Request identify(RoutingContext context, Sender sender) {
+        HttpServerRequest request = context.request();
+        Stream<String> headers = RESULT_HEADERS.stream()
+                .map(name -> String.join(",", request.headers().getAll(name)));
+        return new LargeBundleQueue.Request(
+                sender.caller(),
+                Stream.concat(Stream.of(request.method().name(), sender.baseUrl(), request.uri()), headers)
+                        .toList(),
+                Objects.requireNonNullElseGet(context.body().buffer(), Buffer::buffer));
+    }
+
+    private Future<WriteResult> execute(BundleRequest request, Runnable onPlanned) {
         return attachments
                 .extract(request)
                 .compose(extraction -> guardOriginal(extraction.bundle())
                         .compose(this::validate)
-                        .compose(bundle -> planAndWrite(bundle, MAX_ATTEMPTS))
+                        .compose(bundle -> planAndWrite(bundle, MAX_ATTEMPTS, onPlanned))
                         .compose(result -> read(result, extraction.responses())));
     }
 
@@ -130,7 +151,7 @@ record FhirWriteApi(
         }
         DocumentOriginalWriter originals = new DocumentOriginalWriter(
                 store,
-                request -> execute(request)
+                request -> execute(request, () -> {})
                         .onSuccess(written -> written.executor().releaseKeys())
                         .map(written -> written.responses().get(0)));
         return originals
@@ -186,7 +207,7 @@ record FhirWriteApi(
      * Decides what to write for each entry of a Bundle, and writes it. If the request is a retry, this method reuses
      * the decisions that the first attempt stored.
      */
-    private Future<WriteResult> planAndWrite(BundleRequest bundle, int attempts) {
+    private Future<WriteResult> planAndWrite(BundleRequest bundle, int attempts, Runnable onPlanned) {
         return findExisting(bundle)
                 .compose(existing -> store.read(session -> {
                     BundlePlanner planner =
@@ -199,6 +220,7 @@ record FhirWriteApi(
                                     new PlannedBundle(bundle, plan), writer, store, clock, existing.isPresent()),
                             Map.of());
                 }))
+                .andThen(planned -> onPlanned.run())
                 .compose(result -> result.executor()
                         .write()
                         .compose(completion -> completion == Completion.DONE
@@ -212,7 +234,7 @@ record FhirWriteApi(
 
     private Future<WriteResult> retry(BundleRequest bundle, int attempts) {
         return attempts > 0
-                ? planAndWrite(bundle, attempts)
+                ? planAndWrite(bundle, attempts, () -> {})
                 : Future.failedFuture(BundleExecutor.inProgress().exception());
     }
 
@@ -306,11 +328,11 @@ record FhirWriteApi(
 
     /**
      * Sends the response to a write, and then deletes the request's idempotency keys, so that a later identical request
-     * is treated as new. If the client has disconnected, the keys are kept instead, because the client's retry must not
+     * is treated as new. If the client has disconnected or timed out, the keys are kept instead, because the client's retry must not
      * write the data a second time.
      */
     private Future<Void> send(RoutingContext context, WriteResult result, ApiResponse response) {
-        boolean disconnected = context.response().closed();
+        boolean disconnected = context.response().closed() || context.response().ended();
         return requests.send(context, response).onSuccess(v -> {
             if (!disconnected) {
                 result.executor().releaseKeys();

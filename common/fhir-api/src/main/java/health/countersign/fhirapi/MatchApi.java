@@ -14,6 +14,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScopeOperation;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.entry.ResourceRepository;
@@ -41,7 +42,7 @@ record MatchApi(LocalMember self, StoreExecutor store, FhirCallerAndParameterPar
         String baseUrl = requests.baseUrl(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.compute(() -> parse(BundleRequest.parseJson(body.get()), query))
-                .compose(request -> store.read(session -> {
+                .compose(request -> store.read(Cancellation.of(context), session -> {
                     ResourceAccessPolicy access = ResourceAccessPolicy.of(
                             new ResourceRepository(session), caller, SmartScopeOperation.SEARCH);
                     return new MatchSearch(session, access, searchVisibility, baseUrl).run(request);

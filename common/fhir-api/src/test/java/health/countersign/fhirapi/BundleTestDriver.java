@@ -26,6 +26,7 @@ import health.countersign.member.card.PayerAudience;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.RequestSpan;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -79,7 +80,8 @@ public final class BundleTestDriver implements AutoCloseable {
                 false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
-                RequestSpan.NONE);
+                RequestSpan.NONE,
+                Cancellation.NEVER);
     }
 
     /** Returns a request sender that acts for the given organization, with a token that has only the given scopes. */
@@ -97,7 +99,8 @@ public final class BundleTestDriver implements AutoCloseable {
                 false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
-                RequestSpan.NONE);
+                RequestSpan.NONE,
+                Cancellation.NEVER);
     }
 
     /** Returns a sender for file imports, whose resources are accepted without FHIR validation. */
@@ -113,7 +116,8 @@ public final class BundleTestDriver implements AutoCloseable {
                 false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
-                RequestSpan.NONE);
+                RequestSpan.NONE,
+                Cancellation.NEVER);
     }
 
     List<String> send(String organization, List<ObjectNode> entries) {
@@ -149,7 +153,7 @@ public final class BundleTestDriver implements AutoCloseable {
         }
         boolean byPayer =
                 new PayerAudience(consortium.member(organization).self().epoch()).isEnforced();
-        ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, byPayer))
+        ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, byPayer), true)
                 .forEach(group -> {
                     String outcome = write(
                             organization,

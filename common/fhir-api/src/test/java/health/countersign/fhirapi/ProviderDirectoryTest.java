@@ -10,6 +10,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.member.submit.ErasedDataCheckMode;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.RequestSpan;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.MemberReferenceResolver;
@@ -255,7 +256,8 @@ class ProviderDirectoryTest {
                 false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
-                RequestSpan.NONE);
+                RequestSpan.NONE,
+                Cancellation.NEVER);
         ObjectNode batch = JsonNodeFactory.instance
                 .objectNode()
                 .put("resourceType", "Bundle")

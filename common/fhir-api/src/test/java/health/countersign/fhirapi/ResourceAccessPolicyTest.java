@@ -39,6 +39,7 @@ import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.member.view.SubmittedChangeFinder;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.RequestSpan;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -369,7 +370,8 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                 false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
-                RequestSpan.NONE);
+                RequestSpan.NONE,
+                Cancellation.NEVER);
         BundleRequest request = BundleRequest.single(
                 sender,
                 "PUT",

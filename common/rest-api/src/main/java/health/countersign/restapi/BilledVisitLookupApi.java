@@ -17,6 +17,8 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Cancellation;
+import health.countersign.platform.http.ConcurrencyLimiter;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.platform.operations.WallClock;
@@ -32,7 +34,11 @@ import java.util.Optional;
  * that has access. Every request is recorded in the access audit log, regardless of its result.
  */
 record BilledVisitLookupApi(
-        LocalMember self, StoreExecutor store, ClaimCitationCollector citations, AccessAuditor auditor) {
+        LocalMember self,
+        StoreExecutor store,
+        ClaimCitationCollector citations,
+        AccessAuditor auditor,
+        ConcurrencyLimiter limiter) {
     void mount(Router router) {
         router.get("/v1/cards/:card/visits").handler(this::find);
     }
@@ -45,11 +51,16 @@ record BilledVisitLookupApi(
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         OrganizationId requester = caller.organization();
         String what = "citation search %s/%s".formatted(query.from(), query.to());
-        store.read(session -> canSearchLocally(session, card, requester))
+        Cancellation cancellation = Cancellation.of(context);
+        store.read(cancellation, session -> canSearchLocally(session, card, requester))
                 .compose(local -> auditor.record(caller, card, what, purpose).map(local))
                 .compose(local -> local
-                        ? store.read(session -> new BillableVisitFinder(self, session).find(card, requester, query))
-                        : citations.visits(card, query, purpose))
+                        ? limiter.run(
+                                cancellation,
+                                () -> store.read(
+                                        cancellation,
+                                        session -> new BillableVisitFinder(self, session).find(card, requester, query)))
+                        : citations.visits(card, query, purpose, cancellation))
                 .compose(visits -> ApiResponse.json(200, Buffer.buffer(CanonicalJson.bytes(BillableVisit.tree(visits))))
                         .send(context))
                 .onFailure(context::fail);

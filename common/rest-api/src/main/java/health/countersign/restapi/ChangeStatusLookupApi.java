@@ -8,6 +8,7 @@ import health.countersign.member.view.SubmittedChangeFinder;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.AnyOriginCorsHandler;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import io.vertx.ext.web.Router;
@@ -43,7 +44,7 @@ record ChangeStatusLookupApi(
             throw Problems.malformed("The search value must be an id or a business identifier, on one line of at most "
                     + MAX_LENGTH + " characters.");
         }
-        store.read(session -> tracer.of(new CardReadPolicy(caller).entries(session), text))
+        store.read(Cancellation.of(context), session -> tracer.of(new CardReadPolicy(caller).entries(session), text))
                 .compose(traceResult -> auditor.record(
                                 caller, traceResult.cards(), auditDescription(text, traceResult), purpose)
                         .map(traceResult))

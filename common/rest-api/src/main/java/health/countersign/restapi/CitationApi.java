@@ -12,6 +12,8 @@ import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.citation.BilledVisitCheck;
+import health.countersign.member.citation.CitationBatch;
+import health.countersign.member.citation.CitationQuery;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
@@ -21,21 +23,27 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Cancellation;
+import health.countersign.platform.http.ConcurrencyLimiter;
+import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
-import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.ledger.CommittedChangeTable;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The endpoints at which other parties of a card request citations. A citation consists of selected fields of an entry,
@@ -49,6 +57,7 @@ record CitationApi(
         InstantSource clock,
         AccessAuditor auditor,
         CitedContentCache contents,
+        ConcurrencyLimiter limiter,
         PrivacyMode privacy) {
     /**
      * The reason for access that the audit log records if a request does not state one. This default applies only to
@@ -56,10 +65,26 @@ record CitationApi(
      */
     private static final String CLAIM = "claim";
 
+    /**
+     * The time after which the work on a batch ends. The response then has the results so far, so that a slow service
+     * still makes progress within its caller's timeout.
+     */
+    private static final Duration MAX_BATCH_WORK = Duration.ofMillis(500);
+
     void mount(Router router) {
         router.get("/v1/cards/:card/changes/:change/citation").handler(this::ofChange);
         router.get("/v1/cards/:card/citation").handler(this::ofReference);
+        router.post("/v1/cards/:card/citations").handler(this::ofBatch);
     }
+
+    /**
+     * One requested citation.
+     *
+     * @param wanted the entry or change, for the audit log
+     * @param visit the Encounter that the requester bills
+     */
+    private record Request(
+            String wanted, Optional<FhirReference> visit, Function<CitationProofIssuer, Citation> citing) {}
 
     private void ofChange(RoutingContext context) {
         Caller caller = BearerAuthHandler.caller(context, ApiScopes.CITE);
@@ -68,13 +93,11 @@ record CitationApi(
         Set<DisclosableField> fields = RequestParameterParser.fields(context);
         String requested = context.request().getParam("entry");
         String entry = requested == null ? "0" : requested;
-        respond(
-                context,
-                caller,
-                card,
+        Request request = new Request(
                 change.hex(),
-                session -> new CitationProofIssuer(self, session, contents)
-                        .cite(card, caller.organization(), change, entry, fields));
+                RequestParameterParser.visit(context),
+                issuer -> issuer.cite(card, caller.organization(), change, entry, fields));
+        respondWithOne(context, caller, card, request);
     }
 
     private void ofReference(RoutingContext context) {
@@ -86,73 +109,128 @@ record CitationApi(
         if (!reference.isLocal()) {
             throw Problems.malformed("'reference' must be a reference within the card, such as Encounter/123.");
         }
-        respond(
-                context,
-                caller,
-                card,
-                reference.text(),
-                session -> new CitationProofIssuer(self, session, contents)
-                        .cite(card, caller.organization(), reference, fields));
+        CitationQuery query = new CitationQuery(reference, RequestParameterParser.visit(context));
+        respondWithOne(context, caller, card, request(caller, card, query, fields));
     }
 
-    /**
-     * Responds with a citation (proof that a card entry was committed). The request is written to the audit log even if
-     * the entry does not exist, because a "not found" response also reveals information about the card.
-     */
-    private void respond(
-            RoutingContext context, Caller caller, CardId card, String wanted, Function<SqlSession, Citation> citing) {
-        Optional<FhirReference> visit = RequestParameterParser.visit(context);
-        Function<SqlSession, CitationResult> query = session -> {
-            Optional<EntryVersion> billed = visit.map(
-                    named -> new CitationProofIssuer(self, session, contents).find(card, caller.organization(), named));
-            Citation citation = citing.apply(session);
-            if (privacy == PrivacyMode.STRICT) {
-                new BilledVisitCheck(self, session).require(caller.organization(), citation, billed);
-            }
-            return new CitationResult(citation, billed.map(EntryVersion::name));
-        };
-        Optional<String> reason = RequestParameterParser.reason(context)
-                .or(() -> PurposeOfUseParser.of(context.request()))
-                .or(() -> defaultReason(caller.organization()));
-        Supplier<Future<Void>> auditRefusal = () -> auditor.record(caller, card, "no citation of " + wanted, reason);
-        cite(card, query, clock.millis() + RequestParameterParser.waitMillis(context))
-                .recover(failure -> AccessAuditor.auditFailure(failure, 409, auditRefusal))
-                .recover(failure -> BilledVisitCheck.isRefusal(failure)
-                        ? AccessAuditor.auditFailure(failure, 403, auditRefusal)
-                        : Future.failedFuture(failure))
-                .compose(citationResult -> auditor.record(caller, card, citationResult.what(), reason)
-                        .map(citationResult))
-                .compose(citationResult -> ApiResponse.json(
-                                200,
-                                Buffer.buffer(CanonicalJson.bytes(
-                                        citationResult.citation().tree())))
-                        .send(context))
+    private void ofBatch(RoutingContext context) {
+        Caller caller = BearerAuthHandler.caller(context, ApiScopes.CITE);
+        CardId card = RequestParameterParser.card(context);
+        Set<DisclosableField> fields = RequestParameterParser.fields(context);
+        if (fields.contains(DisclosableField.CONTENT)) {
+            throw Problems.malformed("'fields' must not include 'content' here. Request each such citation singly.");
+        }
+        JsonBodyParser.tree(context)
+                .map(CitationBatch::of)
+                .compose(batch -> cite(
+                        context,
+                        caller,
+                        card,
+                        batch.entries().stream()
+                                .map(query -> request(caller, card, query, fields))
+                                .toList(),
+                        batch.after()))
+                .compose(results -> send(
+                        context,
+                        Map.of(
+                                "results",
+                                results.stream().map(CitationResult::tree).toList())))
                 .onFailure(context::fail);
     }
 
-    /**
-     * A citation (proof that a card entry was committed), and the patient visit that it was requested for.
-     *
-     * @param visit the reference to the billed visit on the card, for use in an insurance claim
-     */
-    private record CitationResult(Citation citation, Optional<String> visit) {
-        private String what() {
-            return "citation " + citation.change().hex()
-                    + visit.map(named -> AuditLogTable.FOR + named).orElse("");
-        }
+    private static Request request(Caller caller, CardId card, CitationQuery query, Set<DisclosableField> fields) {
+        return new Request(
+                query.reference().text(),
+                query.visit(),
+                issuer -> issuer.cite(card, caller.organization(), query.reference(), fields));
+    }
+
+    private void respondWithOne(RoutingContext context, Caller caller, CardId card, Request request) {
+        cite(context, caller, card, List.of(request), Optional.empty())
+                .map(results -> results.get(0))
+                .compose(result -> result.citation()
+                        .map(citation -> send(context, citation.tree()))
+                        .orElseGet(() -> Future.failedFuture(
+                                result.problem().orElseThrow().exception())))
+                .onFailure(context::fail);
+    }
+
+    private static Future<Void> send(RoutingContext context, Object tree) {
+        return ApiResponse.json(200, Buffer.buffer(CanonicalJson.bytes(tree))).send(context);
     }
 
     /**
-     * Builds a citation (proof of a committed entry). If the entry is not committed yet, waits for the commit until the
-     * caller's deadline.
+     * Returns the audited results of the first requests, and at least of one. If the first entry is not committed yet,
+     * waits for its commit until the caller's deadline.
      */
-    private Future<CitationResult> cite(CardId card, Function<SqlSession, CitationResult> query, long until) {
+    private Future<List<CitationResult>> cite(
+            RoutingContext context, Caller caller, CardId card, List<Request> requests, Optional<ChangeId> after) {
+        Optional<String> reason = RequestParameterParser.reason(context)
+                .or(() -> PurposeOfUseParser.of(context.request()))
+                .or(() -> defaultReason(caller.organization()));
+        long until = clock.millis() + RequestParameterParser.waitMillis(context);
+        Cancellation cancellation = Cancellation.of(context);
+        Function<SqlSession, List<CitationResult>> query =
+                session -> issue(session, caller.organization(), card, requests, after, clock.millis() < until);
         return waiters.awaitUntil(
-                card,
-                () -> until - clock.millis(),
-                () -> store.read(query),
-                result -> result.cause() instanceof ProblemException e
-                        && e.problem().retryable());
+                        card,
+                        () -> until - clock.millis(),
+                        () -> limiter.run(cancellation, () -> store.read(cancellation, query)),
+                        results ->
+                                results.succeeded() && results.result().get(0).isPending())
+                .compose(results -> {
+                    // A caller that has gone receives nothing, so the audit log must not report a disclosure.
+                    cancellation.check();
+                    List<String> descriptions = results.stream()
+                            .flatMap(result -> result.auditDescription().stream())
+                            .toList();
+                    return auditor.recordAll(caller, card, descriptions, reason).map(results);
+                });
+    }
+
+    /**
+     * Issues citations in order, until the time is up.
+     *
+     * @param mayWait whether to stop at an uncommitted entry, for which the caller's next request will then wait
+     */
+    private List<CitationResult> issue(
+            SqlSession session,
+            OrganizationId requester,
+            CardId card,
+            List<Request> requests,
+            Optional<ChangeId> after,
+            boolean mayWait) {
+        long start = System.nanoTime();
+        CitationProofIssuer issuer = new CitationProofIssuer(self, session, contents);
+        boolean behind = after.filter(change -> !new CommittedChangeTable(session).isCommitted(change, card))
+                .isPresent();
+        List<CitationResult> results = new ArrayList<>();
+        for (Request request : requests) {
+            CitationResult result = issue(session, issuer, requester, card, request);
+            result = behind && result.isPending() ? result.asUnavailable() : result;
+            if (mayWait && result.isPending()) {
+                return results.isEmpty() ? List.of(result) : results;
+            }
+            results.add(result);
+            if (System.nanoTime() - start > MAX_BATCH_WORK.toNanos()) {
+                break;
+            }
+        }
+        return results;
+    }
+
+    private CitationResult issue(
+            SqlSession session, CitationProofIssuer issuer, OrganizationId requester, CardId card, Request request) {
+        try {
+            Optional<EntryVersion> billed = request.visit().map(named -> issuer.find(card, requester, named));
+            Citation citation = request.citing().apply(issuer);
+            if (privacy == PrivacyMode.STRICT) {
+                new BilledVisitCheck(self, session).require(requester, citation, billed);
+            }
+            return CitationResult.issued(citation, billed.map(EntryVersion::name));
+        } catch (ProblemException refusal) {
+            return CitationResult.refused(refusal, request.wanted());
+        }
     }
 
     private Optional<String> defaultReason(OrganizationId requester) {

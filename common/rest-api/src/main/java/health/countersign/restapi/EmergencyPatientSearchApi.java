@@ -14,6 +14,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Future;
@@ -81,7 +82,7 @@ final class EmergencyPatientSearchApi {
         if (wait.isPresent()) {
             throw tooManyQueries(context, wait.get());
         }
-        search(query, caller, ReadModelReadyGate.isBehind(context))
+        search(query, caller, ReadModelReadyGate.isBehind(context), Cancellation.of(context))
                 .compose(result -> auditor.record(
                                 caller,
                                 result.cards(),
@@ -92,10 +93,13 @@ final class EmergencyPatientSearchApi {
                 .onFailure(context::fail);
     }
 
-    private Future<PatientQueryResult> search(PatientQuery query, Caller caller, boolean behind) {
+    private Future<PatientQueryResult> search(
+            PatientQuery query, Caller caller, boolean behind, Cancellation cancellation) {
         List<OrganizationId> members = callers.isOwn(caller) ? otherRegistrars() : List.of();
-        return store.read(session ->
-                        query.run(new PeerDisclosurePolicy(self, session, clock.instant()), caller.organization()))
+        return store.read(
+                        cancellation,
+                        session -> query.run(
+                                new PeerDisclosurePolicy(self, session, clock.instant()), caller.organization()))
                 .compose(local -> client.ask(members, query).map(remote -> {
                     List<PatientQueryResult> results = new ArrayList<>(List.of(local));
                     results.addAll(remote);

@@ -16,6 +16,7 @@ import health.countersign.member.view.CardJsonRenderer;
 import health.countersign.member.view.CitedContentCache;
 import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.member.view.SubmittedChangeFinder;
+import health.countersign.platform.http.ConcurrencyLimiter;
 import health.countersign.platform.http.OpenApiLoader;
 import health.countersign.platform.http.SwaggerUiHandler;
 import io.vertx.ext.web.Router;
@@ -30,6 +31,8 @@ public record MemberApiRouter(
         CertificateExpiryReporter certificates,
         GatewayClient gateway) {
     private static final SwaggerUiHandler PAGE = new SwaggerUiHandler(document());
+    /** The number of store threads that citations and visit searches may occupy. Clinical work gets the others. */
+    private static final int MAX_BILLING_QUERIES = 2;
 
     /** The clients for the services of other organizations. */
     public record RemoteClients(
@@ -76,9 +79,8 @@ public record MemberApiRouter(
         new ProgressApi(self, store, waiters, clock, reports).mount(router);
         new ChangeStatusLookupApi(self, store, new SubmittedChangeFinder(self, reports), auditor).mount(router);
         new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
-        new CitationApi(self, store, waiters, clock, auditor, new CitedContentCache(), context.privacy()).mount(router);
+        mountBillingQueries(router);
         new MessageReadApi(self, store, clock, auditor).mount(router);
-        new BilledVisitLookupApi(self, store, pipeline.citations(), auditor).mount(router);
         proofApi().mount(router);
         amendmentApi().mount(router);
         new AmendmentActivationApi(self, store, amendments).mount(router);
@@ -96,6 +98,24 @@ public record MemberApiRouter(
         new FailedChangesApi(self, store, reports, auditor).mount(router);
         new GatewayMessagesApi(self, gateway).mount(router);
         new PeerAttachmentDownloadApi(self, store, context.files()).mount(router);
+    }
+
+    private void mountBillingQueries(Router router) {
+        LocalMember self = context.self();
+        StoreExecutor store = context.store();
+        AccessAuditor auditor = context.auditor();
+        ConcurrencyLimiter limiter = new ConcurrencyLimiter(MAX_BILLING_QUERIES);
+        new CitationApi(
+                        self,
+                        store,
+                        context.waiters(),
+                        context.clock(),
+                        auditor,
+                        new CitedContentCache(),
+                        limiter,
+                        context.privacy())
+                .mount(router);
+        new BilledVisitLookupApi(self, store, context.pipeline().citations(), auditor, limiter).mount(router);
     }
 
     private ProofApi proofApi() {

@@ -24,6 +24,7 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -90,14 +91,19 @@ record ReadApi(
                     "This organization cannot search for patients, because it does not have read access to"
                             + " the identity section.");
         }
-        store.read(session -> search.map(wanted -> {
-                            List<CardId> found = cards.page(reader.entries(session), wanted.person(), after, limit);
-                            ArrayNode flags = CardJsonRenderer.flags(
-                                    new MissingContentTable(session).of(Section.IDENTITY, limit));
-                            return new Cards(found, flags.addAll(CardJsonRenderer.identityFlags(session, found)));
-                        })
-                        .orElseGet(() -> new Cards(
-                                reader.page(session, cards, after, limit), JsonNodeFactory.instance.arrayNode())))
+        store.read(
+                        Cancellation.of(context),
+                        session -> search.map(wanted -> {
+                                    List<CardId> found =
+                                            cards.page(reader.entries(session), wanted.person(), after, limit);
+                                    ArrayNode flags = CardJsonRenderer.flags(
+                                            new MissingContentTable(session).of(Section.IDENTITY, limit));
+                                    return new Cards(
+                                            found, flags.addAll(CardJsonRenderer.identityFlags(session, found)));
+                                })
+                                .orElseGet(() -> new Cards(
+                                        reader.page(session, cards, after, limit),
+                                        JsonNodeFactory.instance.arrayNode())))
                 .compose(found -> auditor.record(
                                 reader.caller(), found.page(), auditDescription(search, found.page()), purpose)
                         .map(found))
@@ -175,7 +181,7 @@ record ReadApi(
         CardReadPolicy reader = CardReadPolicy.ofFilteredRoute(context, self.id());
         CardId card = RequestParameterParser.card(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
-        store.read(session -> {
+        store.read(Cancellation.of(context), session -> {
                     reader.require(session, card);
                     return report.apply(reader.entries(session), card).map(body -> {
                         flagBehind(context, (ArrayNode) body.path("flags"));

@@ -16,6 +16,7 @@ import health.countersign.member.submit.SubmissionRequestParser;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.platform.http.RequestSpan;
@@ -87,7 +88,8 @@ record SubmitApi(
         ErasedDataCheckMode registration = RequestParameterParser.registration(context);
         return store.compute(() -> reader.apply(body))
                 .compose(request -> pipeline.citations()
-                        .complete(request.submission(), purpose)
+                        .forRequest(purpose, Cancellation.of(context), Cancellation.NEVER)
+                        .complete(request.submission())
                         .compose(completed -> new DuplicateCardWarningDecorator(store, caller)
                                 .around(
                                         completed,

@@ -1417,6 +1417,79 @@ paths:
         "409": {$ref: "#/components/responses/NotConfirmed"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/cards/{card}/citations:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: citeEntries
+      tags: [Citations]
+      summary: Cite the current versions of several entries
+      description: |
+        Returns one result for each entry, in the order of the request. The permissions, the errors and the audit log
+        entries are those of `/v1/cards/{card}/citation`, except that `fields` must not include `content`.
+
+        The response can end early, but has at least one result. Request the remaining entries again. It ends after
+        half a second of work. With `Prefer: wait`, it also ends at an entry that is not committed yet; if that entry is
+        the first one, the service waits for it.
+      security: [{token: ["citations:read"]}]
+      parameters:
+        - $ref: "#/components/parameters/Fields"
+        - $ref: "#/components/parameters/Reason"
+        - $ref: "#/components/parameters/Prefer"
+        - $ref: "#/components/parameters/Purpose"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [entries]
+              additionalProperties: false
+              properties:
+                entries:
+                  type: array
+                  minItems: 1
+                  maxItems: 100
+                  items:
+                    type: object
+                    required: [reference]
+                    additionalProperties: false
+                    properties:
+                      reference: {type: string, description: "The entry to cite, as `Type/id` or `urn:uuid:id`."}
+                      encounter: {type: string, description: The visit for which the entry is billed.}
+                after:
+                  description: |
+                    A committed change of the card. A service that has not received this change yet reports a missing
+                    entry with status 503 instead of 409.
+                  allOf: [$ref: "#/components/schemas/ChangeId"]
+            example: {entries: [{reference: Encounter/e1}, {reference: Procedure/p7, encounter: Encounter/e1}]}
+      responses:
+        "200":
+          description: The results. Each has either `citation` or `problem`.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [results]
+                properties:
+                  results:
+                    type: array
+                    minItems: 1
+                    items:
+                      type: object
+                      properties:
+                        citation: {$ref: "#/components/schemas/Citation"}
+                        problem:
+                          type: object
+                          required: [status, code, detail]
+                          properties:
+                            status: {type: integer}
+                            code: {type: string}
+                            detail: {type: string}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/cards/{card}/changes/{change}/citation:
     parameters:
       - $ref: "#/components/parameters/Card"

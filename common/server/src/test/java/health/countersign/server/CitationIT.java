@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.platform.auth.PrivacyMode;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -139,6 +143,83 @@ class CitationIT extends MemberApiTestBase {
     void rejectsMultilineOrOverlongReason() throws Exception {
         expect(400, getAs("billing-office", byChange("0") + "&reason=a%0Ab"));
         expect(400, getAs("billing-office", byChange("0") + "&reason=" + "x".repeat(201)));
+    }
+
+    @Test
+    void batchHasTheResultsAndAuditEntriesOfSingleRequests() throws Exception {
+        List<String> references = List.of("Observation/cited", "Observation/unknown", "Encounter/e1");
+        for (String caller : List.of("billing-office", "hospital-b", "insurer", "stranger")) {
+            int start = auditedCitations().size();
+            List<Object> singly = references.stream()
+                    .map(reference ->
+                            await(requestWithoutWait(caller, HttpMethod.GET, "/citation?reference=" + reference + VISIT)
+                                    .send()))
+                    .<Object>map(response -> response.statusCode() == 200
+                            ? response.bodyAsJsonObject()
+                            : response.bodyAsJsonObject().getString("code"))
+                    .toList();
+            List<String> audited = auditedCitations().stream().skip(start).toList();
+
+            List<JsonObject> results = citeAll(caller, references, new JsonObject());
+
+            assertThat(results)
+                    .map(result -> result.containsKey("citation")
+                            ? result.getValue("citation")
+                            : result.getJsonObject("problem").getValue("code"))
+                    .isEqualTo(singly);
+            assertThat(auditedCitations().stream().skip(start + audited.size())).isEqualTo(audited);
+        }
+    }
+
+    @Test
+    void serviceThatLacksTheRequestersLatestChangeDoesNotDenyAnEntry() {
+        List<String> unknown = List.of("Observation/unknown");
+
+        assertThat(Stream.of(change, "ab".repeat(32)))
+                .map(after -> citeAll("billing-office", unknown, JsonObject.of("after", after))
+                        .get(0)
+                        .getJsonObject("problem")
+                        .getInteger("status"))
+                .containsExactly(409, 503);
+    }
+
+    @Test
+    void batchNeverReturnsFullContent() {
+        expect(
+                400,
+                await(requestWithoutWait("hospital-b", HttpMethod.POST, "/citations?fields=content")
+                        .sendJsonObject(json("{entries: [{reference: 'Observation/cited'}]}"))));
+    }
+
+    /** Requests citations in batches, and continues after a partial response. */
+    private List<JsonObject> citeAll(String caller, List<String> references, JsonObject body) {
+        List<JsonObject> results = new ArrayList<>();
+        while (results.size() < references.size()) {
+            List<JsonObject> entries = references.stream()
+                    .skip(results.size())
+                    .map(reference -> JsonObject.of("reference", reference, "encounter", "Encounter/e1"))
+                    .toList();
+            HttpResponse<Buffer> response = await(requestWithoutWait(caller, HttpMethod.POST, "/citations")
+                    .sendJsonObject(body.put("entries", entries)));
+            expect(200, response)
+                    .bodyAsJsonObject()
+                    .getJsonArray("results")
+                    .forEach(each -> results.add((JsonObject) each));
+        }
+        return results;
+    }
+
+    /** Returns a request about the card that does not wait for missing entries. */
+    private HttpRequest<Buffer> requestWithoutWait(String caller, HttpMethod method, String path) {
+        return consortium
+                .anonymous("hospital-a", method, "/v1/cards/" + card + path)
+                .bearerTokenAuthentication(consortium.token(caller));
+    }
+
+    private List<String> auditedCitations() {
+        return auditedReads("hospital-a", card).stream()
+                .filter(what -> what.contains("citation"))
+                .toList();
     }
 
     private static HttpResponse<Buffer> getAs(String caller, String path) throws Exception {

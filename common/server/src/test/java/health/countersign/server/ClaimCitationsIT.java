@@ -2,17 +2,21 @@ package health.countersign.server;
 
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +97,8 @@ class ClaimCitationsIT extends MemberApiTestBase {
             HttpResponse<Buffer> unavailable = expect(503, bill("Encounter/e1"));
             assertThat(unavailable.bodyAsJsonObject().getString("code")).isEqualTo("citation-missing");
             assertThat(unavailable.bodyAsJsonObject().getBoolean("retryable")).isTrue();
+            assertThat(postBundle(twoChangesOfWhichTheFirstNeedsACitation()))
+                    .allMatch(status -> status.startsWith("503"));
         } finally {
             consortium.stop("billing-office");
             for (String reader : stopped) {
@@ -100,6 +106,55 @@ class ClaimCitationsIT extends MemberApiTestBase {
             }
             consortium.start("billing-office");
         }
+    }
+
+    /** A long record has its care in changes of the maximum size, and its claims arrive in one Bundle. */
+    @Test
+    void commitsTheClaimsOfALongRecord() {
+        int visits = 500;
+        for (int first = 0; first < visits; first += 250) {
+            JsonObject[] encounters = IntStream.range(first, first + 250)
+                    .mapToObj(i -> encounter(patient).put("id", "v" + i))
+                    .toArray(JsonObject[]::new);
+            committed(
+                    "billing-office",
+                    expect(202, post("hospital-a", changes(card), change(encounters)))
+                            .bodyAsJsonObject()
+                            .getString("change"));
+        }
+        JsonObject claims = bundle(
+                "batch",
+                IntStream.range(0, visits)
+                        .mapToObj(i -> entry(claim("Encounter/v" + i)))
+                        .toArray(JsonObject[]::new));
+
+        List<String> statuses = until(
+                () -> postBundle(claims),
+                received -> received.stream().noneMatch(status -> status.matches("(202|503).*")));
+
+        assertThat(statuses).hasSize(visits).containsOnly("201 Created");
+        assertThat(section("billing-office", card, "billing")).hasSize(visits);
+    }
+
+    /** The second change must not be written without the first one, to which it could refer. */
+    private JsonObject twoChangesOfWhichTheFirstNeedsACitation() {
+        Stream<JsonObject> withoutCare = Stream.generate(() -> claim(""))
+                .limit(250)
+                .map(claim -> claim.put("item", JsonArray.of(json("{sequence: 1}"))));
+        return bundle(
+                "batch",
+                Stream.concat(Stream.of(claim("Encounter/e1")), withoutCare)
+                        .map(MemberApiTestBase::entry)
+                        .toArray(JsonObject[]::new));
+    }
+
+    private static List<String> postBundle(JsonObject bundle) {
+        HttpResponse<Buffer> response = await(request("billing-office", HttpMethod.POST, "/fhir")
+                .putHeader("prefer", "wait=20, handling=lenient")
+                .sendJsonObject(bundle));
+        return expect(200, response).bodyAsJsonObject().getJsonArray("entry").stream()
+                .map(entry -> ((JsonObject) entry).getJsonObject("response").getString("status"))
+                .toList();
     }
 
     private HttpResponse<Buffer> bill(String reference) throws Exception {

@@ -9,6 +9,7 @@ import health.countersign.domain.MalformedException;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.RawJsonSplitter;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -56,6 +57,7 @@ public record BundleRequest(
      * @param minimal whether the client asked to omit the written resources from the response
      * @param originalSender the person or system on whose behalf the caller writes, for the audit log
      * @param span the span of the HTTP request
+     * @param cancellation reports whether the sender has stopped waiting for the response
      */
     public record Sender(
             Caller caller,
@@ -68,7 +70,8 @@ public record BundleRequest(
             boolean minimal,
             ErasedDataCheckMode registration,
             Optional<String> originalSender,
-            RequestSpan span) {
+            RequestSpan span,
+            Cancellation cancellation) {
         /**
          * Returns the builder for the entries of the response Bundle. For a file import, the {@code location} URL of
          * each entry uses a resource id that is valid on every member's server. The importing client can then refer to

@@ -7,6 +7,7 @@ import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.claim.ClaimPayerResolver;
+import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.content.Content;
@@ -35,6 +36,11 @@ public final class ChangePartitioner {
      */
     private static final int MAX_BYTES = 500_000;
 
+    /**
+     * The size of a resource that takes as much room in a change as a citation from the largest possible change does.
+     */
+    private static final int CITATION_BYTES = 4_000;
+
     private final Map<Integer, RequestedResourceWrite> writes;
     private final Map<String, Integer> indexes = new HashMap<>();
     private final Map<Integer, String> audiences = new HashMap<>();
@@ -62,13 +68,17 @@ public final class ChangePartitioner {
      * in the order in which they must be submitted.
      *
      * @param audienceKey entries with different keys go into different changes
+     * @param roomForCitations whether to leave room for the largest citations that the claims can need. Use false for
+     *     a transaction, whose number of changes is limited, and whose citations may be much smaller.
      */
     public static List<List<Integer>> of(
-            Map<Integer, RequestedResourceWrite> writes, Function<JsonNode, String> audienceKey) {
+            Map<Integer, RequestedResourceWrite> writes,
+            Function<JsonNode, String> audienceKey,
+            boolean roomForCitations) {
         ChangePartitioner groups = new ChangePartitioner(writes, audienceKey);
         return groups.parts().stream()
                 .flatMap(part -> groups.separateAudiences(groups.ordered(part)).stream())
-                .flatMap(part -> groups.split(part).stream())
+                .flatMap(part -> groups.split(part, roomForCitations ? CITATION_BYTES : 0).stream())
                 .toList();
     }
 
@@ -119,11 +129,15 @@ public final class ChangePartitioner {
                 .values();
     }
 
-    private List<List<Integer>> split(List<Integer> part) {
+    private List<List<Integer>> split(List<Integer> part, int citationBytes) {
         List<List<Integer>> groups = new ArrayList<>();
         long bytes = 0;
         for (int index : part) {
-            int length = writes.get(index).entry().body().length();
+            RequestedResourceWrite write = writes.get(index);
+            long length = write.entry().body().length()
+                    + citationBytes
+                            * RequiredCitationFinder.requiredBy(write.resource())
+                                    .count();
             if (groups.isEmpty() || groups.get(groups.size() - 1).size() == MAX_ENTRIES || bytes + length > MAX_BYTES) {
                 groups.add(new ArrayList<>());
                 bytes = 0;

@@ -13,12 +13,13 @@ import health.countersign.store.entry.WrittenEntryFinder.WrittenEntry;
  */
 public record WrittenVersion(String entry, RenderedResource resource, boolean created) {
     /** Returns the version of the resource that the given change wrote. */
-    public static WrittenVersion of(ResourceRepository resources, WrittenEntry written, ChangeId change) {
+    public static WrittenVersion of(
+            ResourceRepository resources, FhirResourceRenderer renderer, WrittenEntry written, ChangeId change) {
         Content content = resources.versions(written.resource()).stream()
                 .filter(version -> version.change().equals(change))
                 .findFirst()
                 .orElseThrow();
-        return of(written, new FhirResourceRenderer(resources).render(written.resource(), content));
+        return of(written, renderer.render(written.resource(), content));
     }
 
     /** Returns a written version whose JSON is empty, for a client that does not want the resource in the response. */

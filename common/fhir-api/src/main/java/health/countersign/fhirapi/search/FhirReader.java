@@ -138,7 +138,7 @@ public final class FhirReader {
                 .of(change).stream()
                         .filter(written -> allowedVersions(written.resource()).stream()
                                 .anyMatch(version -> version.change().equals(change)))
-                        .map(written -> WrittenVersion.of(resources, written, change))
+                        .map(written -> WrittenVersion.of(resources, renderer, written, change))
                         .toList();
     }
 

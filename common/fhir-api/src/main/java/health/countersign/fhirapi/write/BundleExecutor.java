@@ -61,7 +61,8 @@ public final class BundleExecutor {
 
     /** Writes all entries. */
     public Future<Completion> write() {
-        List<List<Integer>> groups = ChangePartitioner.of(bundle.plan().writes(), writer.audienceKey());
+        List<List<Integer>> groups = ChangePartitioner.of(
+                bundle.plan().writes(), writer.audienceKey(), !bundle.request().isTransaction());
         return bundle.request().isTransaction()
                 ? new TransactionBundleWriter(bundle, submitter, writer, results).write(groups)
                 : new BatchBundleWriter(bundle, submitter, writer, results, clock).write(groups);

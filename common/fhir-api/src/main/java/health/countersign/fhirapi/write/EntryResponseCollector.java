@@ -29,8 +29,8 @@ final class EntryResponseCollector {
     private final BundleResponseEntryBuilder responses;
     private final Map<Integer, ObjectNode> results = new HashMap<>();
     /**
-     * The error response for each card whose creation failed. All further Bundle entries for such a card get this
-     * response.
+     * The error response for each card whose creation failed, or whose entries must be sent again. All further Bundle
+     * entries for such a card get this response, because they may refer to the entries that were not written.
      */
     private final Map<CardId, ObjectNode> failedCards = new HashMap<>();
 
@@ -53,8 +53,8 @@ final class EntryResponseCollector {
     }
 
     /**
-     * Refuses the given Bundle entries if an earlier attempt to create their card failed. Returns whether the entries
-     * were refused.
+     * Refuses the given Bundle entries if their card could not be created, or if earlier entries of their card must
+     * be sent again. Returns whether the entries were refused.
      */
     boolean refuseIfCardFailed(List<Integer> group) {
         ObjectNode response = failedCards.get(bundle.write(group.get(0)).card());
@@ -73,12 +73,10 @@ final class EntryResponseCollector {
         group.forEach(index -> {
             results.put(index, BundleResponseEntryBuilder.refused(problem));
             RequestedResourceWrite write = bundle.write(index);
-            if (write.opens()) {
-                failedCards.put(
-                        write.card(),
-                        problem.retryable()
-                                ? BundleResponseEntryBuilder.refused(problem)
-                                : BundleResponseEntryBuilder.withoutCard());
+            if (problem.retryable() && (write.opens() || problem.status() == 503)) {
+                failedCards.put(write.card(), BundleResponseEntryBuilder.refused(problem));
+            } else if (write.opens()) {
+                failedCards.put(write.card(), BundleResponseEntryBuilder.withoutCard());
             }
         });
     }
@@ -119,11 +117,13 @@ final class EntryResponseCollector {
 
     private Stream<WrittenVersion> writtenBy(SqlSession session, ChangeId change) {
         boolean omitContent = bundle.sender().minimal() && !isSingle();
+        ResourceRepository resources = new ResourceRepository(session);
+        FhirResourceRenderer renderer = new FhirResourceRenderer(resources);
         return new WrittenEntryFinder(session)
                 .of(change).stream()
                         .map(written -> omitContent
                                 ? WrittenVersion.withoutContent(written, change)
-                                : WrittenVersion.of(new ResourceRepository(session), written, change));
+                                : WrittenVersion.of(resources, renderer, written, change));
     }
 
     /**

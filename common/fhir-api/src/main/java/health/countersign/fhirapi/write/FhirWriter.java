@@ -108,6 +108,15 @@ public final class FhirWriter {
     }
 
     /**
+     * Returns the completer that adds citations to the claims of one request. It stops requesting citations when the
+     * sender has gone or its response is due. A repetition of the request continues with the remaining claims.
+     */
+    ClaimCitationCollector.Completer citationsFor(Sender sender, Deadlines deadlines) {
+        long due = Math.max(deadlines.until(), deadlines.referenceDeadline());
+        return citations.forRequest(sender.purpose(), sender.cancellation(), () -> clock.millis() > due);
+    }
+
+    /**
      * Submits a change. The future fails with {@link IdempotencyKeyTable.DuplicateRequestException} if one of the
      * idempotency keys is in use. The method does not wait for Kafka, so a client gets a timely response even while
      * Kafka is slow or unavailable.
@@ -133,16 +142,13 @@ public final class FhirWriter {
             new WriteAuditor(sender.caller(), sender.purpose(), sender.originalSender(), clock)
                     .recordGroup(session, group, change);
         };
-        return Future.all(group.stream()
-                        .map(each -> citations.complete(each, sender.purpose()))
-                        .toList())
-                .map(all -> all.<Submission>list())
-                .compose(completed -> submitter.enqueue(
-                        completed,
+        return submitter
+                .enqueue(
+                        group,
                         sender.registration(),
                         inSameTransaction,
                         deadlines.until() - clock.millis(),
-                        deadlines.referenceDeadline() - clock.millis()))
+                        deadlines.referenceDeadline() - clock.millis())
                 .map(OutboxRecord::change)
                 .onSuccess(sender.span()::linkChange);
     }

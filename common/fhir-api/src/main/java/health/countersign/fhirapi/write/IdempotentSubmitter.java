@@ -10,6 +10,7 @@ import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.PatientCardFinder;
 import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.write.FhirWriter.Deadlines;
+import health.countersign.member.citation.ClaimCitationCollector;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.store.ProposalGroupFinder;
@@ -43,6 +44,7 @@ final class IdempotentSubmitter {
      */
     private final Deadlines deadlines;
 
+    private final ClaimCitationCollector.Completer citations;
     /** The idempotency key of the whole Bundle. The Bundle's write plan is stored under it. */
     private final DerivedIdempotencyKey bundleKey;
 
@@ -59,6 +61,7 @@ final class IdempotentSubmitter {
         this.bundle = bundle;
         this.writer = writer;
         this.deadlines = new Deadlines(bundle.sender().deadline(), clock.millis() + Submitter.TIMEOUT_MILLIS);
+        this.citations = writer.citationsFor(bundle.sender(), deadlines);
         this.bundleKey = DerivedIdempotencyKey.request(
                 bundle.sender().caller(), bundle.request().fingerprint());
         this.planStored = planStored;
@@ -134,8 +137,11 @@ final class IdempotentSubmitter {
                         .ifPresent(conflict -> {
                             throw new Rollback(conflict);
                         });
-        return writer.submit(
-                        groups.stream().map(this::submission).toList(), keys, bundle.sender(), precondition, deadlines)
+        return Future.all(groups.stream()
+                        .map(this::submission)
+                        .map(citations::complete)
+                        .toList())
+                .compose(completed -> writer.submit(completed.list(), keys, bundle.sender(), precondition, deadlines))
                 .map(SubmitResult.Submitted::new);
     }
 

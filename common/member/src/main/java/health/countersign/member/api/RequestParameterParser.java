@@ -4,6 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.DisclosableField;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.citation.CitationQuery;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.platform.http.PreferHeaderParser;
 import health.countersign.platform.http.Problems;
@@ -115,8 +116,7 @@ public final class RequestParameterParser {
      * earlier release do not send it.
      */
     public static Optional<FhirReference> visit(RoutingContext context) {
-        Predicate<FhirReference> visit = reference ->
-                reference.isLocal() && reference.type().orElse("Encounter").equals("Encounter");
+        Predicate<FhirReference> visit = CitationQuery::isVisit;
         return parameter(
                 context,
                 "encounter",

@@ -65,13 +65,23 @@ public final class AccessAuditor {
      * The read is audited even then, because the caller also learns something from an empty result.
      */
     public Future<Void> record(Caller caller, Collection<CardId> cards, String what, Optional<String> reason) {
+        return record(caller, cards, List.of(what), reason);
+    }
+
+    /** Records several reads of one card in a single database transaction. */
+    public Future<Void> recordAll(Caller caller, CardId card, List<String> descriptions, Optional<String> reason) {
+        return descriptions.isEmpty() ? Future.succeededFuture() : record(caller, List.of(card), descriptions, reason);
+    }
+
+    private Future<Void> record(
+            Caller caller, Collection<CardId> cards, List<String> descriptions, Optional<String> reason) {
         long now = clock.millis();
-        String truncated = truncate(what);
         List<CardId> patients =
                 cards.stream().filter(card -> !card.isDirectory()).toList();
         List<AccessEvent> events = (patients.isEmpty() ? List.of(AuditLogTable.NO_PATIENT) : patients)
                 .stream()
-                        .map(card -> entry(now, caller, card, truncated, reason))
+                        .flatMap(card ->
+                                descriptions.stream().map(what -> entry(now, caller, card, truncate(what), reason)))
                         .toList();
         return reason.filter(AccessAuditor::isEmergency).isPresent() && pending < MAX_PENDING
                 ? recordEmergency(events)

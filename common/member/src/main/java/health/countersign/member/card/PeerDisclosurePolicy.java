@@ -64,8 +64,16 @@ public record PeerDisclosurePolicy(LocalMember self, SqlSession session, Instant
 
     /** Returns whether any fields of a committed version of an entry may be disclosed. */
     public boolean mayDisclose(EntryVersion version) {
-        Header header =
-                new ProposalTable(session).find(version.change()).orElseThrow().header();
+        return mayDisclose(
+                new ProposalTable(session)
+                        .proposal(version.change())
+                        .orElseThrow()
+                        .header(),
+                version);
+    }
+
+    /** Works like {@link #mayDisclose(EntryVersion)}, given the header of the change that wrote the version. */
+    public boolean mayDisclose(Header header, EntryVersion version) {
         return !isLocked(header) && !isConfidential(header, version);
     }
 

@@ -145,9 +145,8 @@ public record BillableVisitFinder(LocalMember self, SqlSession session) {
      */
     private boolean isVisibleTo(CurrentResourceVersion visit, OrganizationId requester) {
         Proposal proposal = new ProposalTable(session)
-                .find(new ResourceRepository(session).change(visit))
-                .orElseThrow()
-                .proposal();
+                .proposal(new ResourceRepository(session).change(visit))
+                .orElseThrow();
         return requester.equals(self.id())
                 || new PeerHistoryAccessPolicy(self, session, visit.card()).grantsAccess(proposal, requester);
     }

@@ -1,45 +1,26 @@
 package health.countersign.member.citation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.DisclosableField;
-import health.countersign.domain.Header;
-import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
-import health.countersign.fhir.value.FhirReference;
-import health.countersign.member.card.CardRestrictions;
-import health.countersign.member.card.PeerDisclosurePolicy;
-import health.countersign.member.citation.RemoteCitationClient.CitationResponse;
-import health.countersign.member.citation.RemoteCitationClient.Query;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.view.CitationProofIssuer;
 import health.countersign.member.view.CitedContentCache;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
-import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
-import health.countersign.store.ledger.CardTable;
-import health.countersign.store.ledger.CommittedChangeTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -47,8 +28,7 @@ import java.util.stream.Collectors;
  * proof that the entry was committed.
  *
  * <p>If this organization can read medical data, it builds the citations itself. Otherwise it requests them from the
- * organizations that wrote the card's medical data, starting with the most recent author. Organizations that the
- * patient has excluded are asked last.
+ * organizations that can.
  */
 public final class ClaimCitationCollector {
     private static final Set<DisclosableField> FIELDS =
@@ -56,12 +36,13 @@ public final class ClaimCitationCollector {
 
     private final LocalMember self;
     private final StoreExecutor store;
-    private final Optional<RemoteCitationClient> remote;
+    private final Optional<PeerCitationService> peers;
+    private final CitedContentCache contents = new CitedContentCache();
 
-    private ClaimCitationCollector(LocalMember self, StoreExecutor store, Optional<RemoteCitationClient> remote) {
+    private ClaimCitationCollector(LocalMember self, StoreExecutor store, Optional<PeerCitationService> peers) {
         this.self = self;
         this.store = store;
-        this.remote = remote;
+        this.peers = peers;
     }
 
     /**
@@ -76,58 +57,77 @@ public final class ClaimCitationCollector {
             Optional<PeerServiceCallDependencies> outbound,
             String scope) {
         return new ClaimCitationCollector(
-                self, store, outbound.map(context -> new RemoteCitationClient(vertx, context, scope)));
+                self, store, outbound.map(context -> new PeerCitationService(vertx, context, scope)));
+    }
+
+    /** Completes the submissions of one client request. */
+    @FunctionalInterface
+    public interface Completer {
+        /**
+         * Adds proof that each billed clinical entry was committed. No proof is requested if this organization is not
+         * allowed to write claims, because the submission will be rejected anyway.
+         */
+        Future<Submission> complete(Submission submission);
     }
 
     /**
-     * Completes a submitted claim with proof that each billed clinical entry was committed. The proofs may have to be
-     * requested from other organizations. These requests are skipped if this organization is not allowed to write
-     * claims, because the submission will be rejected anyway.
+     * Returns the completer for one client request.
      *
      * @param purpose the caller's stated purpose of use, which the other organizations record in their audit logs
+     * @param cancellation reports whether the caller has gone
+     * @param overdue reports whether the response is due, so that no further submissions should be completed
      */
-    public Future<Submission> complete(Submission submission, Optional<String> purpose) {
+    public Completer forRequest(Optional<String> purpose, Cancellation cancellation, Cancellation overdue) {
+        Optional<RemoteCitationFetcher> fetcher =
+                peers.map(service -> new RemoteCitationFetcher(service, purpose, cancellation, overdue));
+        return submission -> complete(submission, fetcher);
+    }
+
+    private Future<Submission> complete(Submission submission, Optional<RemoteCitationFetcher> fetcher) {
         boolean needsRemote = !self.reads(Section.MEDICAL);
-        boolean mayAsk = remote.isPresent() && self.writes(Section.BILLING);
+        boolean mayAsk = fetcher.isPresent() && self.writes(Section.BILLING);
         if (submission.section() != Section.BILLING || (needsRemote && !mayAsk)) {
             return Future.succeededFuture(submission);
         }
-        return store.compute(() -> uncited(submission)).compose(uncited -> {
+        CardId card = submission.card();
+        return store.compute(() -> CareReference.uncitedIn(submission)).compose(uncited -> {
             if (uncited.isEmpty()) {
                 return Future.succeededFuture(submission);
             }
             return needsRemote
-                    ? store.read(session -> authors(session, submission.card()))
-                            .compose(authors -> ask(submission, uncited, authors, purpose))
-                            .compose(citing ->
-                                    store.read(session -> new ClaimCardAndReferenceCorrector(session).complete(citing)))
-                    : store.read(session ->
-                            submission.withCitations(citeLocally(session, submission.card(), uncited.keySet())));
+                    ? store.read(session -> MedicalReaderList.of(self, session, card))
+                            .compose(readers -> fetcher.orElseThrow().fetch(card, readers, uncited))
+                            .compose(citations -> store.read(session -> new ClaimCardAndReferenceCorrector(session)
+                                    .complete(submission.withCitations(citations))))
+                    : store.read(session -> submission.withCitations(citeLocally(session, card, uncited)));
         });
     }
 
     /**
-     * Returns the patient's visits that match a billing query. Asks the organizations that wrote the card's medical
+     * Returns the patient's visits that match a billing query. Asks the organizations that can read the card's medical
      * data, one by one, and returns the first successful response.
      */
-    public Future<List<BillableVisit>> visits(CardId card, BillableVisitQuery query, Optional<String> purpose) {
-        return store.read(session -> authors(session, card)).compose(authors -> {
-            Future<List<BillableVisit>> found = Future.failedFuture(
-                    "none of the organizations that can read the visits has an address in the setting"
-                            + " 'auth.outbound.services'");
-            for (OrganizationId author : authors) {
-                if (remote.filter(client -> client.hasEndpoint(author)).isPresent()) {
-                    found = found.recover(failure -> remote.orElseThrow().visits(author, card, query, purpose));
-                }
-            }
-            return found.recover(failure -> Future.failedFuture(new ProblemException(
-                            503,
-                            "citation-missing",
-                            "Visit search failed",
-                            "Cannot search other organizations for the billed visit: %s. Try again."
-                                    .formatted(failure.getMessage()))
-                    .asRetryable()));
-        });
+    public Future<List<BillableVisit>> visits(
+            CardId card, BillableVisitQuery query, Optional<String> purpose, Cancellation cancellation) {
+        return store.read(cancellation, session -> MedicalReaderList.of(self, session, card))
+                .compose(readers -> peers.map(service -> service.visits(
+                                readers,
+                                query,
+                                new RemoteCitationClient.Options(
+                                        card,
+                                        readers.latestChange(),
+                                        purpose,
+                                        service.timeout(),
+                                        () -> Duration.ZERO,
+                                        cancellation)))
+                        .orElseGet(() -> Future.failedFuture(PeerCitationService.NO_VISIT_READER))
+                        .recover(failure -> Future.failedFuture(new ProblemException(
+                                        503,
+                                        "citation-missing",
+                                        "Visit search failed",
+                                        "Cannot search other organizations for the billed visit: %s. Try again."
+                                                .formatted(failure.getMessage()))
+                                .asRetryable())));
     }
 
     /**
@@ -135,150 +135,14 @@ public final class ClaimCitationCollector {
      * Uncommitted entries and restricted entries are skipped. The claim's reviewers decide whether to accept a claim
      * that lacks some citations.
      */
-    private List<Citation> citeLocally(SqlSession session, CardId card, Set<FhirReference> references) {
+    private List<Citation> citeLocally(SqlSession session, CardId card, List<CareReference> care) {
         EntryTable entries = new EntryTable(session);
-        CitationProofIssuer service = new CitationProofIssuer(self, session, new CitedContentCache());
-        PeerDisclosurePolicy disclosure =
-                new PeerDisclosurePolicy(self, session, WallClock.system().instant());
-        return references.stream()
+        CitationProofIssuer issuer = new CitationProofIssuer(self, session, contents);
+        return care.stream()
+                .map(CareReference::reference)
                 .flatMap(reference -> entries.current(card, reference.type(), reference.id()).stream())
-                .filter(entry -> entry.section() == Section.MEDICAL && disclosure.mayDisclose(entry))
-                .map(entry -> service.cite(card, self.id(), entry.change(), entry.position(), FIELDS))
+                .filter(entry -> entry.section() == Section.MEDICAL && issuer.mayDisclose(entry))
+                .map(entry -> issuer.cite(card, self.id(), entry.change(), entry.position(), FIELDS))
                 .toList();
-    }
-
-    /**
-     * A claim's reference to a clinical entry.
-     *
-     * @param pointer the JSON pointer to the first occurrence of the reference
-     * @param visits the Encounters for which the entry may be billed, the most likely one first
-     */
-    private record CareReference(String pointer, List<FhirReference> visits) {
-        /** Returns whether the claim only mentions the entry in support, so that reviewers may accept it uncited. */
-        boolean isSupporting() {
-            return pointer.contains("/diagnosis/") || pointer.contains("/supportingInfo/");
-        }
-    }
-
-    /**
-     * Finds the clinical entries that the submitted claims reference without including a proof. The result maps each
-     * such reference to its location in the claim and to the Encounter being billed.
-     */
-    private static Map<FhirReference, CareReference> uncited(Submission submission) {
-        Map<FhirReference, CareReference> uncited = new LinkedHashMap<>();
-        for (int index = 0; index < submission.entries().size(); index++) {
-            String pointer = "/entries/" + index;
-            JsonNode claim = submission.entries().get(index).resource();
-            RequiredCitationFinder.requiredBy(claim)
-                    .filter(found -> !submission.cites(found.reference()))
-                    .forEach(found -> uncited.putIfAbsent(
-                            found.reference(),
-                            new CareReference(
-                                    pointer + found.pointer(), ClaimedCareEncounterResolver.of(claim, found))));
-        }
-        return uncited;
-    }
-
-    private List<OrganizationId> authors(SqlSession session, CardId card) {
-        List<Header> headers = new ArrayList<>(new CommittedChangeTable(session)
-                .ofCard(card).stream().map(change -> change.evidence().header()).toList());
-        Collections.reverse(headers);
-        Set<OrganizationId> authors = headers.stream()
-                .filter(header -> header.section() == Section.MEDICAL)
-                .map(Header::author)
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-        Parties parties = new CardTable(session).expectedParties(card).orElse(Parties.ALL);
-        self.document().organizations().stream()
-                .map(organization -> organization.id())
-                .filter(id ->
-                        self.epoch().isParty(parties, id) && self.document().reads(id, Section.MEDICAL))
-                .forEach(authors::add);
-        // An excluded organization has locked its copy, so it would deny that the entries of other authors exist.
-        CardRestrictions restrictions =
-                CardRestrictions.committed(session, card, WallClock.system().instant());
-        return authors.stream()
-                .sorted(Comparator.comparing(restrictions::excludes))
-                .toList();
-    }
-
-    private Future<Submission> ask(
-            Submission submission,
-            Map<FhirReference, CareReference> uncited,
-            List<OrganizationId> authors,
-            Optional<String> purpose) {
-        RemoteCitationClient client = remote.orElseThrow();
-        List<OrganizationId> known =
-                authors.stream().filter(client::hasEndpoint).toList();
-        List<Future<Optional<Citation>>> citations = new ArrayList<>();
-        uncited.forEach((reference, care) -> {
-            Function<Optional<FhirReference>, Query> query =
-                    visit -> new Query(submission.card(), reference, visit, purpose);
-            citations.add(askForEachVisit(known, care.visits().iterator(), query)
-                    .map(response -> citation(reference, care, response)));
-        });
-        return Future.all(citations)
-                .map(all -> submission.withCitations(citations.stream()
-                        .flatMap(each -> each.result().stream())
-                        .toList()));
-    }
-
-    /**
-     * Returns the citation in a response. Returns empty for a supporting entry of another visit, such as an earlier
-     * diagnosis. The claim is then submitted without that citation, and its reviewers report the gap.
-     *
-     * @throws ProblemException if the claim cannot be submitted without the citation
-     */
-    private static Optional<Citation> citation(
-            FhirReference reference, CareReference care, Optional<CitationResponse> response) {
-        Optional<Citation> citation = response.flatMap(CitationResponse::citation);
-        if (citation.isEmpty()
-                && !(care.isSupporting()
-                        && response.filter(CitationResponse::outsideVisit).isPresent())) {
-            throw problem(reference, care.pointer(), response).exception();
-        }
-        return citation;
-    }
-
-    /**
-     * Requests proof that a clinical entry was committed. If an organization is unavailable, tries the next
-     * organization. Returns the last failure if all organizations are unavailable.
-     */
-    private Future<Optional<CitationResponse>> ask(
-            Iterator<OrganizationId> remaining, Query query, Optional<CitationResponse> last) {
-        return remaining.hasNext() && last.map(CitationResponse::unavailable).orElse(true)
-                ? remote.orElseThrow()
-                        .ask(remaining.next(), query)
-                        .compose(response -> ask(remaining, query, Optional.of(response)))
-                : Future.succeededFuture(last);
-    }
-
-    /** Names one visit of the claim after another, until the hospital confirms that the entry belongs to it. */
-    private Future<Optional<CitationResponse>> askForEachVisit(
-            List<OrganizationId> authors,
-            Iterator<FhirReference> visits,
-            Function<Optional<FhirReference>, Query> query) {
-        Optional<FhirReference> visit = visits.hasNext() ? Optional.of(visits.next()) : Optional.empty();
-        return ask(authors.iterator(), query.apply(visit), Optional.empty())
-                .compose(response -> visits.hasNext()
-                                && response.filter(CitationResponse::outsideVisit)
-                                        .isPresent()
-                        ? askForEachVisit(authors, visits, query)
-                        : Future.succeededFuture(response));
-    }
-
-    private static Problem problem(FhirReference reference, String pointer, Optional<CitationResponse> response) {
-        boolean unavailable = response.map(CitationResponse::unavailable).orElse(false);
-        String cause = response.map(answer -> "the request to " + answer.by() + " failed (" + answer.cause() + ")")
-                .orElse("none of the organizations that can read the entry has an address in the setting"
-                        + " 'auth.outbound.services'");
-        Problem problem = Problem.of(
-                        unavailable ? 503 : 409,
-                        "citation-missing",
-                        "Missing proof of the billed care",
-                        ("Cannot obtain proof of the billed care that is referenced at %s: %s. Try again, or"
-                                        + " supply the proof in the 'citations' field.")
-                                .formatted(pointer, cause))
-                .with(Map.of("reference", reference.text()));
-        return unavailable ? problem.asRetryable() : problem;
     }
 }

@@ -45,7 +45,7 @@ final class ClaimedCareEncounterResolver {
                         items(claim))
                 .flatMap(item -> elements(item.path("encounter")))
                 .map(visit -> FhirReference.of(visit.path("reference").asText("")))
-                .filter(FhirReference::isLocal)
+                .filter(CitationQuery::isVisit)
                 .distinct()
                 .toList();
     }

@@ -1,152 +1,240 @@
 package health.countersign.member.citation;
 
+import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
-import health.countersign.domain.Citation;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.StrictObjectReader;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
-import health.countersign.member.submit.Submission;
+import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
-import health.countersign.platform.auth.PeerServiceCallDependencies;
 import health.countersign.platform.client.BoundedHttpClient.Reply;
+import health.countersign.platform.http.Cancellation;
+import health.countersign.platform.http.ConcurrencyLimiter;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.RequiredCitationFinder;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
+import io.vertx.core.buffer.Buffer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
- * Client that requests citations (proofs that a clinical entry was committed) and billable visits from other
- * organizations' services.
+ * Client that requests citations (proofs that a clinical entry was committed) and billable visits from one other
+ * organization's service. It limits the number of concurrent requests, so that the time spent waiting for earlier
+ * requests does not count against the timeout. Confined to one event loop.
  */
 final class RemoteCitationClient {
-    private static final JsonLimits LIMITS = JsonLimits.ofBytes(1_000_000);
-    private static final int SERVER_ERROR = 500;
+    static final JsonLimits LIMITS = JsonLimits.ofBytes(4_000_000);
+
+    private static final int MAX_CONCURRENCY = 4;
+    private static final String FIELDS = "fields=" + String.join(",", RequiredCitationFinder.FIELDS);
+    /** The statuses with which a release before 0.5.0, or a proxy that was set up for one, rejects a batch. */
+    private static final Set<Integer> BATCH_UNSUPPORTED = Set.of(403, 404, 405);
 
     private final CrossOrganizationHttpClient client;
-    private final Duration timeout;
+    private final OrganizationId owner;
+    private final ConcurrencyLimiter limiter = new ConcurrencyLimiter(MAX_CONCURRENCY);
+    private long timeouts;
+    private Duration lastTimeout = Duration.ZERO;
 
-    /**
-     * Creates the client.
-     *
-     * @param scope the token scope that the other organizations' services require
-     */
-    RemoteCitationClient(Vertx vertx, PeerServiceCallDependencies outbound, String scope) {
-        this.client = new CrossOrganizationHttpClient(vertx, outbound, scope, LIMITS.bytes());
-        this.timeout = outbound.settings().timeout();
+    RemoteCitationClient(CrossOrganizationHttpClient client, OrganizationId owner) {
+        this.client = client;
+        this.owner = owner;
+    }
+
+    OrganizationId owner() {
+        return owner;
     }
 
     /**
-     * A request for a citation (proof that a clinical entry was committed).
+     * The parameters that all requests for one submission share.
      *
-     * @param visit the Encounter for which the entry is billed
+     * @param after see {@link CitationBatch#after}
      * @param purpose the caller's stated purpose of use
+     * @param timeout the time limit for each response
+     * @param commitWait supplies how much longer the service should wait for an entry that is not committed yet
      */
-    record Query(CardId card, FhirReference reference, Optional<FhirReference> visit, Optional<String> purpose) {}
-
-    /**
-     * An organization's response: either the requested citation (proof that a clinical entry was committed), or the
-     * reason why there is none.
-     */
-    record CitationResponse(
-            OrganizationId by, Optional<Citation> citation, String cause, boolean unavailable, boolean outsideVisit) {
-        private static CitationResponse unavailable(OrganizationId by, String cause) {
-            return new CitationResponse(by, Optional.empty(), cause, true, false);
+    record Options(
+            CardId card,
+            Optional<ChangeId> after,
+            Optional<String> purpose,
+            Duration timeout,
+            Supplier<Duration> commitWait,
+            Cancellation cancellation) {
+        Options withTimeout(Duration other) {
+            return new Options(card, after, purpose, other, commitWait, cancellation);
         }
     }
 
-    boolean hasEndpoint(OrganizationId organization) {
-        return client.hasEndpoint(organization);
-    }
-
     /**
-     * Requests a citation (proof that a clinical entry was committed) from an organization. The future never fails; the
-     * response reports any error.
+     * Requests citations, and returns one response for each query. After a transient failure, the remaining queries
+     * get the same response without being sent. The future fails only if the requests are cancelled before their turn.
      */
-    Future<CitationResponse> ask(OrganizationId owner, Query query) {
-        return client.get(owner, path(query), headers(query))
-                .map(reply -> read(owner, query, reply))
-                .otherwise(failure -> CitationResponse.unavailable(owner, failure.getMessage()));
+    Future<List<CitationResponse>> cite(List<CitationQuery> queries, Options options) {
+        List<CitationResponse> responses = new ArrayList<>();
+        return inTurn(
+                        options.cancellation(),
+                        options.timeout(),
+                        () -> SequentialFutures.repeat(() -> citeNext(queries, options, responses)))
+                .recover(failure -> {
+                    if (failure instanceof ProblemException) {
+                        return Future.failedFuture(failure);
+                    }
+                    responses.add(CitationResponse.failed(owner, failure));
+                    return Future.succeededFuture();
+                })
+                .map(v -> IntStream.range(0, queries.size())
+                        .mapToObj(index -> responses.get(Math.min(index, responses.size() - 1)))
+                        .toList());
     }
 
     /**
      * Requests the billable visits. The future fails with the cause if the organization is unavailable, has not been
      * upgraded, or refuses the request.
      */
-    Future<List<BillableVisit>> visits(
-            OrganizationId owner, CardId card, BillableVisitQuery query, Optional<String> purpose) {
-        return client.get(
-                        owner,
-                        "/v1/cards/%s/visits?%s".formatted(card.value(), query.toQueryString()),
-                        purpose.map(stated -> Map.of("x-purpose-of-use", stated))
-                                .orElse(Map.of()))
+    Future<List<BillableVisit>> visits(BillableVisitQuery query, Options options) {
+        String path = "/v1/cards/%s/visits?%s".formatted(options.card().value(), query.toQueryString());
+        return inTurn(
+                        options.cancellation(),
+                        options.timeout(),
+                        () -> client.withTimeout(options.timeout()).get(owner, path, purpose(options)))
                 .compose(reply -> reply.status() == 200
                         ? Future.succeededFuture(BillableVisit.listOf(
                                 StrictJson.read(reply.body().getBytes(), LIMITS)))
-                        : Future.failedFuture("the organization's service returned HTTP status " + reply.status()))
-                .recover(failure -> Future.failedFuture(owner + ": " + failure.getMessage()));
-    }
-
-    private static String path(Query query) {
-        return "/v1/cards/%s/citation?reference=%s&fields=%s%s"
-                .formatted(
-                        query.card().value(),
-                        URLEncoder.encode(query.reference().text(), StandardCharsets.UTF_8),
-                        String.join(",", RequiredCitationFinder.FIELDS),
-                        query.visit()
-                                .map(visit -> "&encounter=" + URLEncoder.encode(visit.text(), StandardCharsets.UTF_8))
-                                .orElse(""));
+                        : Future.failedFuture("the organization's service returned HTTP status " + reply.status()));
     }
 
     /**
-     * Returns the HTTP headers for requesting proof that an entry was committed. Because the commit may still be in
-     * progress, the header {@code Prefer: wait} asks the server to wait for it. The wait is slightly shorter than the
-     * request's timeout.
+     * Sends requests when their turn has come. If an earlier request timed out in the meantime, they fail at once,
+     * because the service is overloaded or down, and each waiting caller would otherwise wait for its own timeout.
      */
-    private Map<String, String> headers(Query query) {
-        Map<String, String> headers = new HashMap<>();
-        headers.put("prefer", "wait=" + Math.max(0, timeout.toSeconds() - 1));
-        query.purpose().ifPresent(stated -> headers.put("x-purpose-of-use", stated));
+    private <T> Future<T> inTurn(Cancellation cancellation, Duration timeout, Supplier<Future<T>> requests) {
+        long timeoutsBefore = timeouts;
+        return limiter.run(cancellation, () -> {
+            if (timeouts > timeoutsBefore && lastTimeout.compareTo(timeout) >= 0) {
+                return Future.failedFuture(
+                        new VertxException("no response to an earlier request", new TimeoutException(), true));
+            }
+            return requests.get().andThen(result -> {
+                if (result.failed() && CrossOrganizationHttpClient.isTimeout(result.cause())) {
+                    timeouts++;
+                    lastTimeout = timeout;
+                }
+            });
+        });
+    }
+
+    /** Sends one request, and returns whether another one is needed. A service may answer only part of a batch. */
+    private Future<Boolean> citeNext(List<CitationQuery> queries, Options options, List<CitationResponse> responses) {
+        int from = responses.size();
+        List<CitationQuery> next = queries.subList(from, Math.min(queries.size(), from + CitationBatch.MAX_ENTRIES));
+        Buffer body = Buffer.buffer(CanonicalJson.bytes(new CitationBatch(next, options.after()).tree()));
+        String path = "/v1/cards/%s/citations?%s".formatted(options.card().value(), FIELDS);
+        return client.withTimeout(options.timeout())
+                .post(owner, path, headers(options), body)
+                .compose(reply -> BATCH_UNSUPPORTED.contains(reply.status())
+                        ? citeSingly(next.iterator(), options, responses)
+                        : Future.succeededFuture(add(responses, read(reply, tree -> readBatch(next, tree)))))
+                .map(available -> available && responses.size() < queries.size());
+    }
+
+    /** Sends one request for each query, and returns whether the service is still available. */
+    private Future<Boolean> citeSingly(
+            Iterator<CitationQuery> queries, Options options, List<CitationResponse> responses) {
+        CitationQuery query = queries.next();
+        String path = "/v1/cards/%s/citation?reference=%s&%s%s"
+                .formatted(
+                        options.card().value(),
+                        encode(query.reference()),
+                        FIELDS,
+                        query.visit()
+                                .map(visit -> "&encounter=" + encode(visit))
+                                .orElse(""));
+        return client.withTimeout(options.timeout())
+                .get(owner, path, headers(options))
+                .map(reply -> add(responses, read(reply, tree -> List.of(CitationResponse.cited(owner, query, tree)))))
+                .compose(available -> available && queries.hasNext()
+                        ? citeSingly(queries, options, responses)
+                        : Future.succeededFuture(available));
+    }
+
+    /** Adds responses up to the first transient failure, and returns whether there was none. */
+    private static boolean add(List<CitationResponse> responses, List<CitationResponse> received) {
+        for (CitationResponse response : received) {
+            responses.add(response);
+            if (response.isTransient()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static String encode(FhirReference reference) {
+        return URLEncoder.encode(reference.text(), StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Returns the headers of a request for citations. Because a commit may still be in progress, {@code Prefer: wait}
+     * asks the service to wait for it. The wait is shorter than the request's timeout.
+     */
+    private static Map<String, String> headers(Options options) {
+        long seconds = Math.min(
+                options.commitWait().get().toSeconds(), options.timeout().toSeconds() - 1);
+        Map<String, String> headers = new HashMap<>(purpose(options));
+        headers.put("prefer", "wait=" + Math.max(0, seconds));
         return headers;
     }
 
-    private static CitationResponse read(OrganizationId owner, Query query, Reply reply) {
+    private static Map<String, String> purpose(Options options) {
+        return options.purpose()
+                .map(stated -> Map.of("x-purpose-of-use", stated))
+                .orElse(Map.of());
+    }
+
+    /** Parses a response into one or more results. An error response applies to the first query. */
+    private List<CitationResponse> read(Reply reply, Function<Object, List<CitationResponse>> reader) {
         try {
             Object tree = StrictJson.read(reply.body().getBytes(), LIMITS);
-            if (reply.status() == 200) {
-                Citation citation = Citation.of(tree);
-                return Submission.shows(citation, query.reference())
-                                || FhirReference.isGlobalId(query.reference().id())
-                        ? new CitationResponse(owner, Optional.of(citation), "", false, false)
-                        : CitationResponse.unavailable(
-                                owner,
-                                "the organization's service returned proof of a different entry than the"
-                                        + " requested one");
-            }
-            String detail =
-                    tree instanceof Map<?, ?> problem && problem.get("detail") instanceof String text ? text : "";
-            return new CitationResponse(
-                    owner,
-                    Optional.empty(),
-                    "%d %s"
-                            .formatted(reply.status(), CrossOrganizationHttpClient.truncate(detail))
-                            .strip()
-                            .replaceFirst("\\.$", ""),
-                    reply.status() >= SERVER_ERROR || reply.status() == 401,
-                    tree instanceof Map<?, ?> refusal && BilledVisitCheck.OUTSIDE_VISIT.equals(refusal.get("code")));
+            return reply.status() == 200
+                    ? reader.apply(tree)
+                    : List.of(CitationResponse.refused(owner, reply.status(), tree));
         } catch (MalformedJsonException | MalformedException | IllegalArgumentException e) {
-            return CitationResponse.unavailable(
-                    owner,
-                    "the organization's service returned HTTP status %d without the requested proof of the entry"
-                            .formatted(reply.status()));
+            return List.of(CitationResponse.malformed(owner, reply.status()));
         }
+    }
+
+    private List<CitationResponse> readBatch(List<CitationQuery> queries, Object tree) {
+        List<StrictObjectReader> results = StrictObjectReader.of(tree).list("results", StrictObjectReader::of);
+        if (results.isEmpty() || results.size() > queries.size()) {
+            throw new MalformedException("/results", "the number of results does not match the request");
+        }
+        return IntStream.range(0, results.size())
+                .mapToObj(index -> readResult(queries.get(index), results.get(index)))
+                .toList();
+    }
+
+    private CitationResponse readResult(CitationQuery query, StrictObjectReader result) {
+        if (result.has("citation")) {
+            return CitationResponse.cited(owner, query, result.raw("citation"));
+        }
+        Object problem = result.raw("problem");
+        return CitationResponse.refused(owner, StrictObjectReader.of(problem).integer("status"), problem);
     }
 }

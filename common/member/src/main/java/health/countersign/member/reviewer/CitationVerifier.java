@@ -11,7 +11,9 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,9 +37,11 @@ record CitationVerifier(SqlSession session) {
     VerificationResult check(Header header, List<Citation> citations) {
         List<DisclosedEntryFields> entries = new ArrayList<>();
         List<ReviewFinding> findings = new ArrayList<>();
+        Map<ChangeId, Optional<Header>> sources = new HashMap<>();
         for (int i = 0; i < citations.size(); i++) {
             Citation citation = citations.get(i);
-            Optional<MandatoryRefusalReason> reason = reason(header, citation);
+            Optional<Header> source = sources.computeIfAbsent(citation.change(), cited -> source(header, cited));
+            Optional<MandatoryRefusalReason> reason = reason(header, citation, source);
             String pointer = "/citations/" + i;
             reason.ifPresentOrElse(
                     found -> findings.add(found.at(pointer)), () -> entries.addAll(citedEntries(citation)));
@@ -45,14 +49,16 @@ record CitationVerifier(SqlSession session) {
         return new VerificationResult(entries, findings);
     }
 
-    private Optional<MandatoryRefusalReason> reason(Header header, Citation citation) {
-        ChangeId cited = citation.change();
-        Optional<Header> committed = new CommittedChangeTable(session)
+    private Optional<Header> source(Header header, ChangeId cited) {
+        return new CommittedChangeTable(session)
                 .find(cited)
-                .map(change -> change.evidence().header());
-        Optional<Header> source = committed.or(() -> header.dependencies().contains(cited)
-                ? new ProposalTable(session).find(cited).map(proposal -> proposal.header())
-                : Optional.empty());
+                .map(change -> change.evidence().header())
+                .or(() -> header.dependencies().contains(cited)
+                        ? new ProposalTable(session).proposal(cited).map(proposal -> proposal.header())
+                        : Optional.empty());
+    }
+
+    private static Optional<MandatoryRefusalReason> reason(Header header, Citation citation, Optional<Header> source) {
         if (source.isEmpty()) {
             return Optional.of(MandatoryRefusalReason.CITATION_UNCONFIRMED);
         }

@@ -1,5 +1,6 @@
 package health.countersign.member.runtime;
 
+import health.countersign.platform.http.Cancellation;
 import health.countersign.store.Database;
 import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Context;
@@ -40,6 +41,14 @@ public final class StoreExecutor {
         return visible.isDone()
                 ? compute(() -> database.read(work))
                 : onContext(visible).compose(v -> readCommitted(work));
+    }
+
+    /** Reads the store on a worker thread. Fails with 503 if the read is cancelled before a thread is free. */
+    public <T> Future<T> read(Cancellation cancellation, Function<SqlSession, T> work) {
+        return read(session -> {
+            cancellation.check();
+            return work.apply(session);
+        });
     }
 
     /** Runs a read-only task against the store on a worker thread. The task returns no result. */

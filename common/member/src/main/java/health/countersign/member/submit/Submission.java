@@ -96,14 +96,14 @@ public record Submission(
     /** Returns whether a citation (fields of a committed change, with proof) covers the referenced entry. */
     public static boolean shows(Citation citation, FhirReference reference) {
         return citation.opened().stream()
-                .map(Citation.Leaf::entry)
-                .anyMatch(entry -> isShown(citation, entry, reference));
+                .filter(leaf -> leaf.field() == DisclosableField.ID)
+                .anyMatch(leaf -> isShown(citation, leaf.entry(), reference));
     }
 
     private static boolean isShown(Citation citation, int entry, FhirReference reference) {
-        Optional<String> type = citation.value(entry, DisclosableField.TYPE);
         return citation.value(entry, DisclosableField.ID).equals(Optional.of(reference.id()))
-                && reference.type().equals(reference.type().flatMap(any -> type));
+                && (reference.type().isEmpty()
+                        || reference.type().equals(citation.value(entry, DisclosableField.TYPE)));
     }
 
     /** Returns a copy of this submission with additional citations (proofs that referenced entries were committed). */

@@ -72,6 +72,7 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
     private Optional<String> citedType(FhirReference reference) {
         return submission.citations().stream()
                 .flatMap(citation -> citation.opened().stream()
+                        .filter(leaf -> leaf.field() == DisclosableField.ID)
                         .filter(leaf -> citation.value(leaf.entry(), DisclosableField.ID)
                                 .equals(Optional.of(reference.id())))
                         .map(leaf -> citation.value(leaf.entry(), DisclosableField.TYPE))

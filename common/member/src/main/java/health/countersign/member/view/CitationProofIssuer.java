@@ -4,7 +4,9 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.DisclosableField;
+import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.card.ChangeContentDecryptor;
@@ -15,6 +17,7 @@ import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.store.content.CitationProver;
 import health.countersign.store.content.ContentMerkleTree;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
@@ -23,8 +26,8 @@ import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.StoredProposal;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,9 +40,27 @@ import java.util.Set;
  * either to write claims or to read the change's section. For the whole content, it needs permission to read the
  * section.
  *
- * @param contents a cache of decrypted content that is shared between requests
+ * <p>An instance serves one request, and must not outlive its database session.
  */
-public record CitationProofIssuer(LocalMember self, SqlSession session, CitedContentCache contents) {
+public final class CitationProofIssuer {
+    private final LocalMember self;
+    private final SqlSession session;
+    private final CitedContentCache contents;
+    /** The results of the history check, which parses a whole change if the requester joined the card later. */
+    private final Map<HistoryAccess, Boolean> granted = new HashMap<>();
+
+    private record HistoryAccess(ChangeId change, OrganizationId requester) {}
+
+    /**
+     * Creates an issuer.
+     *
+     * @param contents the cache that all requests share
+     */
+    public CitationProofIssuer(LocalMember self, SqlSession session, CitedContentCache contents) {
+        this.self = self;
+        this.session = session;
+        this.contents = contents;
+    }
 
     /** Returns the committed version of the entry that a reference points to. */
     public EntryVersion find(CardId card, OrganizationId requester, FhirReference reference) {
@@ -52,9 +73,13 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
         return new EntryTable(session)
                 .current(card, reference.type(), reference.id())
                 .or(() -> findByGlobalId(card, reference))
-                .filter(entry ->
-                        isEntitled(requester, entry.section()) && disclosure().mayDisclose(entry))
+                .filter(entry -> isEntitled(requester, entry.section()) && mayDisclose(entry))
                 .orElseThrow(() -> notConfirmed().exception());
+    }
+
+    /** Returns whether any fields of a committed version of an entry may be disclosed. */
+    public boolean mayDisclose(EntryVersion entry) {
+        return disclosure().mayDisclose(proposal(entry.change()).orElseThrow().header(), entry);
     }
 
     /**
@@ -74,9 +99,12 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
     /** Returns a citation (selected fields with Merkle proofs) of the entry that a reference points to. */
     public Citation cite(CardId card, OrganizationId requester, FhirReference reference, Set<DisclosableField> fields) {
         EntryVersion entry = find(card, requester, reference);
-        StoredProposal proposal =
-                new ProposalTable(session).find(entry.change()).orElseThrow();
-        return cite(proposal.header().card(), requester, entry.change(), entry.position(), fields);
+        return cite(
+                proposal(entry.change()).orElseThrow().header().card(),
+                requester,
+                entry.change(),
+                entry.position(),
+                fields);
     }
 
     /**
@@ -86,7 +114,7 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
      */
     public Citation cite(
             CardId card, OrganizationId requester, ChangeId change, String entry, Set<DisclosableField> fields) {
-        StoredProposal proposal = proposal(card, requester, change);
+        Proposal proposal = proposal(card, requester, change);
         return cite(proposal, requester, indexOf(change, entry), fields);
     }
 
@@ -98,15 +126,14 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
         return cite(proposal(card, requester, change), requester, index, fields);
     }
 
-    private Citation cite(StoredProposal proposal, OrganizationId requester, int index, Set<DisclosableField> fields) {
-        ChangeId change = proposal.proposal().id();
+    private Citation cite(Proposal proposal, OrganizationId requester, int index, Set<DisclosableField> fields) {
+        ChangeId change = proposal.id();
         if (!new CommittedChangeTable(session).isCommitted(change)) {
             throw notConfirmed().exception();
         }
-        requireDisclosable(proposal, requester, index, fields);
-        if (!requester.equals(self.id())
-                && !new PeerHistoryAccessPolicy(self, session, proposal.header().card())
-                        .grantsAccess(proposal.proposal(), requester)) {
+        Optional<EntryVersion> entry = new EntryTable(session).at(change, index);
+        requireDisclosable(proposal.header(), requester, entry, fields);
+        if (!requester.equals(self.id()) && !grantsAccess(proposal, requester)) {
             throw Problems.forbidden("The requesting organization is not allowed to read this change. The organization"
                     + " received access to the card after the change was made, and that access does"
                     + " not include earlier changes.");
@@ -116,10 +143,18 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
             throw Problems.forbidden(
                     "Only organizations with read access to the section may request the full content.");
         }
-        return contents.of(change, () -> open(proposal))
-                .filter(leaves -> index < leaves.entryCount())
-                .orElseThrow(Problems::notFound)
-                .cite(change, index, fields);
+        return entry.filter(version -> !self.isErased(session, proposal.header()))
+                .flatMap(version -> contents.prover(change, () -> open(change))
+                        .map(prover -> prover.cite(change, index, version.body(), fields)))
+                .orElseThrow(Problems::notFound);
+    }
+
+    private boolean grantsAccess(Proposal proposal, OrganizationId requester) {
+        return granted.computeIfAbsent(
+                new HistoryAccess(proposal.id(), requester),
+                key -> new PeerHistoryAccessPolicy(
+                                self, session, proposal.header().card())
+                        .grantsAccess(proposal, requester));
     }
 
     /**
@@ -127,13 +162,11 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
      * of a restricted entry, which they can read anyway, because the export of a card needs its proof.
      */
     private void requireDisclosable(
-            StoredProposal proposal, OrganizationId requester, int index, Set<DisclosableField> fields) {
+            Header header, OrganizationId requester, Optional<EntryVersion> entry, Set<DisclosableField> fields) {
         boolean export = requester.equals(self.id()) && fields.contains(DisclosableField.CONTENT);
-        if (disclosure().isLocked(proposal.header())
+        if (disclosure().isLocked(header)
                 || (!export
-                        && new EntryTable(session)
-                                .at(proposal.change(), index)
-                                .filter(entry -> disclosure().isConfidential(proposal.header(), entry))
+                        && entry.filter(version -> disclosure().isConfidential(header, version))
                                 .isPresent())) {
             throw Problems.notFound();
         }
@@ -143,18 +176,24 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
         return new PeerDisclosurePolicy(self, session, WallClock.system().instant());
     }
 
-    private Optional<ContentMerkleTree> open(StoredProposal proposal) {
-        return new ChangeContentDecryptor(self, session)
-                .read(proposal.header(), proposal.ciphertext())
-                .opened()
-                .map(opened -> ContentMerkleTree.of(opened.content(), opened.resources()));
+    private Optional<CitationProver> open(ChangeId change) {
+        return new ProposalTable(session)
+                .find(change)
+                .flatMap(stored -> new ChangeContentDecryptor(self, session)
+                        .read(stored.header(), stored.ciphertext())
+                        .opened())
+                .map(opened -> ContentMerkleTree.of(opened.content(), opened.resources())
+                        .prover());
     }
 
-    private StoredProposal proposal(CardId card, OrganizationId requester, ChangeId change) {
+    private Optional<Proposal> proposal(ChangeId change) {
+        return contents.proposal(change, () -> new ProposalTable(session).proposal(change));
+    }
+
+    private Proposal proposal(CardId card, OrganizationId requester, ChangeId change) {
         requireParty(card, requester);
-        StoredProposal proposal = new ProposalTable(session)
-                .find(change)
-                .filter(stored -> stored.header().card().equals(card))
+        Proposal proposal = proposal(change)
+                .filter(found -> found.header().card().equals(card))
                 .orElseThrow(Problems::notFound);
         requireEntitled(requester, proposal.header().section());
         return proposal;
@@ -162,13 +201,13 @@ public record CitationProofIssuer(LocalMember self, SqlSession session, CitedCon
 
     /** Resolves the name or index of an entry to its index in the change. */
     private int indexOf(ChangeId change, String entry) {
-        List<EntryVersion> entries = new EntryTable(session).of(change);
-        return entries.stream()
-                .filter(each -> each.name().equals(entry)
-                        || String.valueOf(each.position()).equals(entry))
-                .map(EntryVersion::position)
-                .findFirst()
-                .orElseThrow(Problems::notFound);
+        return new EntryTable(session)
+                .keys(change).stream()
+                        .filter(each -> each.name().equals(entry)
+                                || String.valueOf(each.position()).equals(entry))
+                        .map(EntryTable.EntryKey::position)
+                        .findFirst()
+                        .orElseThrow(Problems::notFound);
     }
 
     /**

@@ -12,6 +12,7 @@ import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
+import health.countersign.platform.http.Cancellation;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,8 @@ class ClaimCitationCollectorTest extends InMemoryConsortiumTestBase {
         MemberNode node = consortium.member(organization);
         StoreExecutor executor = new StoreExecutor(vertx, organization, node.database());
         return ClaimCitationCollector.of(vertx, node.self(), executor, Optional.empty(), "")
-                .complete(claim, Optional.empty())
+                .forRequest(Optional.empty(), Cancellation.NEVER, Cancellation.NEVER)
+                .complete(claim)
                 .await(1, TimeUnit.MINUTES)
                 .citations();
     }

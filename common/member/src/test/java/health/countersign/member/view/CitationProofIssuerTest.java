@@ -1,6 +1,7 @@
 package health.countersign.member.view;
 
 import static health.countersign.member.InMemoryConsortium.change;
+import static health.countersign.member.InMemoryConsortium.largeChange;
 import static health.countersign.member.InMemoryConsortium.observation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -11,11 +12,14 @@ import health.countersign.domain.Citation;
 import health.countersign.domain.DisclosableField;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Proposal;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.platform.http.ProblemException;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +55,29 @@ class CitationProofIssuerTest extends InMemoryConsortiumTestBase {
         assertThat(problem(() -> find("insurer", "Observation/o2"))).isEqualTo("forbidden");
         assertThat(problem(() -> find("insurer", "urn:uuid:o1"))).isEqualTo("not-confirmed");
         assertThat(problem(() -> find("insurer", "urn:uuid:o2"))).isEqualTo("not-confirmed");
+    }
+
+    /** Reading the whole change for each citation once made the claims of ordinary patients time out forever. */
+    @Test
+    void readsAChangeOnlyOnceForAllOfItsCitations() {
+        Proposal large = consortium
+                .proposeAndCommit("hospital-a", largeChange(card, "large"))
+                .proposal();
+        CitedContentCache contents = new CitedContentCache();
+        IntFunction<Citation> cite = index -> hospital.read(session -> new CitationProofIssuer(
+                        hospital.self(), session, contents)
+                .cite(card, new OrganizationId("billing-office"), FhirReference.of("Observation/large" + index), CODE));
+        Citation first = cite.apply(0);
+
+        hospital.run(session -> {
+            session.update("UPDATE signed_proposals SET header = ?, ciphertext = NULL", (Object) new byte[1]);
+            session.update("UPDATE changes SET evidence = ?", (Object) new byte[1]);
+        });
+
+        assertThat(IntStream.range(0, 100).mapToObj(cite))
+                .startsWith(first)
+                .doesNotHaveDuplicates()
+                .allMatch(citation -> citation.matches(large.header().commitment()));
     }
 
     private Citation cite(String requester, String entry) {

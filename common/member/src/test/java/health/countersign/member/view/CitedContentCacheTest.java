@@ -6,11 +6,13 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.store.content.CitationProver;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.ContentMerkleTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CitedContentCacheTest {
@@ -27,24 +29,25 @@ class CitedContentCacheTest {
 
     @Test
     void evictsLeastRecentlyUsedContent() {
-        for (int number : new int[] {1, 2, 3, 4, 1, 5, 1, 2}) {
-            get(number);
-        }
+        IntStream.rangeClosed(1, CitedContentCache.MAX_CHANGES).forEach(this::get);
+        loaded.clear();
 
-        assertThat(loaded).containsExactly(change(1), change(2), change(3), change(4), change(5), change(2));
+        IntStream.of(1, 0, 1, 2).forEach(this::get);
+
+        assertThat(loaded).containsExactly(change(0), change(2));
     }
 
     @Test
     void failedLoadIsNotCached() {
-        assertThat(contents.of(change(1), Optional::empty)).isEmpty();
+        assertThat(contents.prover(change(1), Optional::empty)).isEmpty();
 
         assertThat(get(1)).isPresent();
     }
 
-    private Optional<ContentMerkleTree> get(int number) {
-        return contents.of(change(number), () -> {
+    private Optional<CitationProver> get(int number) {
+        return contents.prover(change(number), () -> {
             loaded.add(change(number));
-            return Optional.of(leaves());
+            return Optional.of(leaves().prover());
         });
     }
 

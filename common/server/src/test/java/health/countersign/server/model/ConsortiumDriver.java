@@ -32,6 +32,7 @@ import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.RequestSpan;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -109,13 +110,14 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
-                RequestSpan.NONE);
+                RequestSpan.NONE,
+                Cancellation.NEVER);
         BundleRequest request = BundleRequest.read(sender, batch(resources));
         BundlePlan plan = node.read(session ->
                 new BundlePlanner(session, request, type -> true, node.self().directory(session)).plan());
         Set<CardId> notOpened = new HashSet<>();
         int committed = 0;
-        for (int index : ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, false)).stream()
+        for (int index : ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, false), true).stream()
                 .flatMap(List::stream)
                 .toList()) {
             RequestedResourceWrite write = plan.writes().get(index);

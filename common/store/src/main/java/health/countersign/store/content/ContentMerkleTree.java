@@ -2,7 +2,6 @@ package health.countersign.store.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
-import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.ContentCommitmentCalculator;
 import health.countersign.domain.Digest;
@@ -14,7 +13,6 @@ import health.countersign.rules.resource.CitableEntryFields;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.crypto.Mac;
 
@@ -25,10 +23,12 @@ import javax.crypto.Mac;
 public final class ContentMerkleTree {
     private record Leaf(Bytes random, Bytes value, Digest hash) {}
 
+    private final Bytes seed;
     private final List<Leaf> leaves;
     private final MerklePathCalculator tree;
 
-    private ContentMerkleTree(List<Leaf> leaves) {
+    private ContentMerkleTree(Bytes seed, List<Leaf> leaves) {
+        this.seed = seed;
         this.leaves = leaves;
         this.tree = new MerklePathCalculator(leaves.stream().map(Leaf::hash).toList());
     }
@@ -45,17 +45,12 @@ public final class ContentMerkleTree {
             CitableEntryFields summary = CitableEntryFields.forCommitment(resources.get(entry));
             byte[] body = content.entries().get(entry).body().array();
             for (DisclosableField field : DisclosableField.values()) {
-                byte[] random = mac.doFinal((entry + "/" + field.wire()).getBytes(StandardCharsets.UTF_8));
+                byte[] random = salt(mac, entry, field);
                 byte[] value = value(field, summary, body);
                 leaves.add(new Leaf(Bytes.of(random), Bytes.of(value), MerkleTree.leaf(random, value)));
             }
         }
-        return new ContentMerkleTree(leaves);
-    }
-
-    /** Returns the number of entries in the content. */
-    public int entryCount() {
-        return leaves.size() / Citation.LEAVES_PER_ENTRY;
+        return new ContentMerkleTree(content.seed(), leaves);
     }
 
     /**
@@ -76,20 +71,16 @@ public final class ContentMerkleTree {
         return leaves.get(index).hash();
     }
 
-    /** Creates a citation: the given fields of one entry, with Merkle proofs that they are part of the change. */
-    public Citation cite(ChangeId change, int entry, Set<DisclosableField> fields) {
-        List<Citation.Leaf> opened = fields.stream()
-                .sorted()
-                .map(field -> {
-                    int index = entry * Citation.LEAVES_PER_ENTRY + field.position();
-                    Leaf leaf = leaves.get(index);
-                    return new Citation.Leaf(entry, field, leaf.random(), leaf.value(), tree.path(index));
-                })
-                .toList();
-        return new Citation(change, leaves.size(), opened);
+    /** Returns the part of this tree that citations need. It does not retain the content. */
+    public CitationProver prover() {
+        return new CitationProver(seed, tree);
     }
 
-    private static byte[] value(DisclosableField field, CitableEntryFields summary, byte[] body) {
+    static byte[] salt(Mac seeded, int entry, DisclosableField field) {
+        return seeded.doFinal((entry + "/" + field.wire()).getBytes(StandardCharsets.UTF_8));
+    }
+
+    static byte[] value(DisclosableField field, CitableEntryFields summary, byte[] body) {
         String text =
                 switch (field) {
                     case CONTENT -> "";

@@ -31,6 +31,15 @@ public record ProposalTable(SqlSession session) {
         return session.one(SELECT + "WHERE p.change_id = ?", ProposalTable::row, change.hex());
     }
 
+    /** Returns the header and the signature of a proposal, without reading its content. */
+    public Optional<Proposal> proposal(ChangeId change) {
+        return session.one(
+                "SELECT s.header, s.signature FROM proposals p JOIN signed_proposals s ON s.ord = p.ord"
+                        + " WHERE p.change_id = ?",
+                row -> new Proposal(Header.of(JsonColumnCodec.read(row.getBytes(1))), new Signature(row.getString(2))),
+                change.hex());
+    }
+
     public Optional<ProposalState> state(ChangeId change) {
         return session.one(
                 "SELECT state FROM proposals WHERE change_id = ?",

@@ -30,8 +30,10 @@ class ContentMerkleTreeTest {
 
     @Test
     void citationDisclosesOnlyRequestedFields() {
-        Citation citation = leaves(ChangeContentFixtures.one())
-                .cite(CHANGE, 0, EnumSet.of(DisclosableField.TYPE, DisclosableField.ID, DisclosableField.CODE));
+        Citation citation = cite(
+                ChangeContentFixtures.one(),
+                0,
+                EnumSet.of(DisclosableField.TYPE, DisclosableField.ID, DisclosableField.CODE));
 
         assertThat(citation.matches(leaves(ChangeContentFixtures.one()).commitment()))
                 .isTrue();
@@ -59,7 +61,7 @@ class ContentMerkleTreeTest {
         ContentMerkleTree leaves = leaves(content);
         int entry = random.nextInt(content.entries().size());
         Set<DisclosableField> fields = EnumSet.of(FIELDS.get(random.nextInt(FIELDS.size())));
-        Citation citation = leaves.cite(CHANGE, entry, fields);
+        Citation citation = cite(content, entry, fields);
 
         assertThat(citation.matches(leaves.commitment())).isTrue();
         assertThat(altered(citation, random).matches(leaves.commitment())).isFalse();
@@ -72,7 +74,7 @@ class ContentMerkleTreeTest {
         Content content = ChangeContentFixtures.random(random);
         ContentMerkleTree leaves = leaves(content);
         int entries = content.entries().size();
-        Citation citation = leaves.cite(CHANGE, random.nextInt(entries), EnumSet.allOf(DisclosableField.class));
+        Citation citation = cite(content, random.nextInt(entries), EnumSet.allOf(DisclosableField.class));
 
         for (Leaf leaf : citation.opened()) {
             for (int claimed = 1; claimed <= 2 * entries + 2; claimed++) {
@@ -128,6 +130,12 @@ class ContentMerkleTreeTest {
 
     private static DisclosableField next(DisclosableField field) {
         return FIELDS.get((FIELDS.indexOf(field) + 1) % FIELDS.size());
+    }
+
+    private static Citation cite(Content content, int entry, Set<DisclosableField> fields) {
+        return leaves(content)
+                .prover()
+                .cite(CHANGE, entry, content.entries().get(entry).body(), fields);
     }
 
     private static ContentMerkleTree leaves(Content content) {

@@ -130,6 +130,7 @@ public final class MemberAccessMatrix {
     private void addCitations() {
         rows.put("GET /v1/cards/:card/changes/:change/citation", this::changeCitations);
         rows.put("GET /v1/cards/:card/citation", this::referenceCitations);
+        rows.put("POST /v1/cards/:card/citations", this::batchCitations);
         rows.put("GET /v1/cards/:card/visits", this::visits);
     }
 
@@ -327,6 +328,15 @@ public final class MemberAccessMatrix {
                 add(caller, HttpMethod.GET, path + CONTENT, citationStatus(change, caller, true, 409));
                 add(caller, HttpMethod.GET, path + LEAVES, citationStatus(change, caller, false, 409));
             }
+        }
+    }
+
+    /** Adds the test cases for an empty batch. {@code CitationIT} compares a batch's results with single requests. */
+    private void batchCitations() {
+        String path = CARD.formatted(committedChanges.samples().get(0).card()) + "/citations";
+        for (TestCaller caller : callers) {
+            int authenticated = caller.kind() == Kind.SCOPELESS ? 403 : 400;
+            add(caller, HttpMethod.POST, path, caller.isAuthenticated() ? authenticated : 401);
         }
     }
 

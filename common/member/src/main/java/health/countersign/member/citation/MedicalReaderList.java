@@ -1,0 +1,54 @@
+package health.countersign.member.citation;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import health.countersign.member.card.CardRestrictions;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.platform.operations.WallClock;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CardTable;
+import health.countersign.store.proposal.ProposalState;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The organizations that can supply a card's citations and visits, in the order in which they are asked: the authors
+ * of its medical data, starting with the most recent, and then its other medical readers. Organizations that the
+ * patient has excluded come last.
+ *
+ * @param latestChange the card's most recent committed medical change
+ */
+record MedicalReaderList(List<OrganizationId> organizations, Optional<ChangeId> latestChange) {
+    static MedicalReaderList of(LocalMember self, SqlSession session, CardId card) {
+        List<StoredProposal.Summary> changes = new ProposalTable(session)
+                .ofCard(card).stream()
+                        .filter(change ->
+                                change.section() == Section.MEDICAL && change.state() == ProposalState.COMMITTED)
+                        .collect(Collectors.toCollection(ArrayList::new));
+        Collections.reverse(changes);
+        Parties parties = new CardTable(session).expectedParties(card).orElse(Parties.ALL);
+        Stream<OrganizationId> readers = self.document().organizations().stream()
+                .map(organization -> organization.id())
+                .filter(id ->
+                        self.epoch().isParty(parties, id) && self.document().reads(id, Section.MEDICAL));
+        // An excluded organization has locked its copy, so it would deny that the entries of other authors exist.
+        CardRestrictions restrictions =
+                CardRestrictions.committed(session, card, WallClock.system().instant());
+        return new MedicalReaderList(
+                Stream.concat(changes.stream().map(StoredProposal.Summary::author), readers)
+                        .distinct()
+                        .sorted(Comparator.comparing(restrictions::excludes))
+                        .toList(),
+                changes.stream().map(StoredProposal.Summary::change).findFirst());
+    }
+}
