@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -39,6 +40,7 @@ public final class MemberServiceConnection {
     private static final int MAX_BYTES = 64 * 1024 * 1024;
 
     private static final long MAX_RETRY_AFTER_SECONDS = 300;
+    private static final Set<String> PEER_FAILURES = Set.of("citation-missing", "attachment-missing");
     private static final int MAX_SENDER_LENGTH = 200;
     private static final Pattern NOT_PRINTABLE = Pattern.compile("[^ -~]+");
 
@@ -74,8 +76,10 @@ public final class MemberServiceConnection {
             return status == 504 && !contentLocation.isEmpty();
         }
 
+        /** A 503 for data that another organization must supply concerns only one message, and not the service. */
         private boolean showsOverload() {
-            return status == 429 || status == 503 || (status == 504 && !isUndecided());
+            boolean peerUnavailable = body.findValuesAsText("code").stream().anyMatch(PEER_FAILURES::contains);
+            return status == 429 || (status == 503 && !peerUnavailable) || (status == 504 && !isUndecided());
         }
     }
 

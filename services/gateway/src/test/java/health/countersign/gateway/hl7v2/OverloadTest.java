@@ -121,6 +121,19 @@ class OverloadTest {
     }
 
     @Test
+    void outageOfAnotherOrganizationDoesNotPauseOtherMessages() throws IOException {
+        failFirstWrite(context -> context.response()
+                .setStatusCode(503)
+                .putHeader("retry-after", "240")
+                .end(issue("citation-missing")));
+        fixture.send(message("ADT^A31", "1"));
+
+        fixture.deliver(message("ADT^A31", "2"));
+
+        assertThat(fixture.service.writes).hasPositiveValue();
+    }
+
+    @Test
     void sendsNoFurtherSearchesOfAnAttemptThatHasFailed() throws IOException {
         fixture.deliver(message("ADT^A31", "1"));
         AtomicInteger searches = new AtomicInteger();
