@@ -41,11 +41,18 @@ record SyntheaPatients(Path folder, Map<String, Long> counts) {
         for (int number = 1; number <= patients; number++) {
             JsonArray entries = entriesOf(folder.resolve("patient-" + number + ".json.gz"));
             for (int i = 0; i < entries.size(); i++) {
-                counts.merge(
-                        entries.getJsonObject(i).getJsonObject("resource").getString("resourceType"), 1L, Long::sum);
+                JsonObject resource = entries.getJsonObject(i).getJsonObject("resource");
+                counts.merge(resource.getString("resourceType"), storedResources(resource), Long::sum);
             }
         }
         return new SyntheaPatients(folder, counts);
+    }
+
+    /** The importer splits a Provenance into parts of 22,000 targets. */
+    private static long storedResources(JsonObject resource) {
+        return resource.getString("resourceType").equals("Provenance")
+                ? (resource.getJsonArray("target").size() - 1) / 22_000 + 1
+                : 1;
     }
 
     private static JsonArray entriesOf(Path file) throws IOException {

@@ -2,6 +2,7 @@ package health.countersign.lab.load;
 
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.ProgressReporter;
+import health.countersign.app.console.StallMonitor;
 import health.countersign.app.records.FhirFileReader;
 import health.countersign.app.submit.EntryResult;
 import health.countersign.app.submit.FhirBulkImporter;
@@ -10,14 +11,15 @@ import health.countersign.domain.Section;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.attack.ScenarioRoleSelector;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Imports patients with their claims, using the importer of {@code demo} and {@code submit}. A hospital writes the
@@ -32,10 +34,10 @@ final class ClaimImportClient implements AutoCloseable {
     /**
      * Creates a client.
      *
-     * @param timeout how long to wait for the outcome of each Bundle
+     * @param timeout how long to wait while a patient's import makes no progress
      * @param progress advances by one step for each resource
      */
-    ClaimImportClient(ConsortiumClients clients, Duration timeout, ProgressReporter progress) {
+    ClaimImportClient(ConsortiumClients clients, Duration timeout, ProgressReporter progress, StallMonitor stalls) {
         ScenarioRoleSelector roles =
                 new ScenarioRoleSelector(clients.consortium().document());
         OrganizationId hospital = roles.medical().get(0);
@@ -50,23 +52,21 @@ final class ClaimImportClient implements AutoCloseable {
                 clients.vertx(),
                 clients.members()::of,
                 new FhirBulkImporter.Settings(authors, "", timeout, 1),
-                progress);
+                progress,
+                stalls);
     }
 
     /** Imports a new copy of the patient. The future fails unless every resource is committed. */
     Future<Void> importCopy(PatientBundleTemplate patient) {
-        Promise<Void> imported = Promise.promise();
-        threads.execute(() -> {
-            try {
-                ByteArrayInputStream bundle =
-                        new ByteArrayInputStream(patient.newCopy().getBytes());
-                requireCommitted(importer.run(FhirFileReader.readFile("patient.json", bundle)));
-                imported.complete();
-            } catch (IOException | RuntimeException failure) {
-                imported.fail(failure);
-            }
-        });
-        return imported.future();
+        return Future.fromCompletionStage(CompletableFuture.runAsync(
+                        () -> {
+                            InputStream bundle =
+                                    new ByteArrayInputStream(patient.newCopy().getBytes());
+                            requireCommitted(
+                                    importer.run(Uncheck.apply(FhirFileReader::readFile, "patient.json", bundle)));
+                        },
+                        threads))
+                .recover(failure -> Future.failedFuture(failure.getCause()));
     }
 
     private static void requireCommitted(FhirBulkImporter.Result result) {

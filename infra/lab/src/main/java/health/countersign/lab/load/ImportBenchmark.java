@@ -87,7 +87,7 @@ public final class ImportBenchmark {
             return sendEach(patients, patient -> send(patient.newCopy()));
         }
         try (ProgressReporter progress = console.progress("resources", resources(patients));
-                ClaimImportClient client = new ClaimImportClient(clients, BUNDLE_TIMEOUT, progress)) {
+                ClaimImportClient client = new ClaimImportClient(clients, BUNDLE_TIMEOUT, progress, console.stalls())) {
             return sendEach(patients, client::importCopy);
         }
     }

@@ -15,6 +15,7 @@ public final class Console {
     private final PrintWriter out;
     private final PrintWriter err;
     private final boolean terminal;
+    private final StallMonitor stalls = StallMonitor.of(this::noteAboveProgress);
     private boolean showsStatus;
 
     public Console(PrintWriter out, PrintWriter err, boolean terminal) {
@@ -50,6 +51,19 @@ public final class Console {
         clearStatus();
         err.println(sanitize(text));
         err.flush();
+    }
+
+    /** Prints a note from a background thread, while a progress bar may occupy the current line. */
+    private void noteAboveProgress(String text) {
+        if (terminal) {
+            err.print(ERASE_LINE);
+        }
+        note(text);
+    }
+
+    /** Returns the monitor that reports what the command is waiting for. */
+    public StallMonitor stalls() {
+        return stalls;
     }
 
     /** Returns whether a person is watching the output on a terminal. */

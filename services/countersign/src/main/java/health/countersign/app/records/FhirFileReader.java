@@ -35,12 +35,14 @@ public final class FhirFileReader {
     private static final Pattern FHIR_FILE =
             Pattern.compile(".*\\.(json|ndjson|jsonl|xml)(\\.gz)?", Pattern.CASE_INSENSITIVE);
 
+    private static final String EXPORT_METADATA = ": the log or manifest of a bulk export is not FHIR data";
     private static final int MAX_MISTAKES = 20;
     private static final int FILES_PER_SCAN = 20_000;
 
     private final List<SourceEntry> entries = new ArrayList<>();
     private final List<ReadFailure> failures = new ArrayList<>();
     private final List<String> ignored = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private final List<SourceDocument> documents = new ArrayList<>();
     private final ReasonCounts mistakes = new ReasonCounts(MAX_MISTAKES);
 
@@ -97,13 +99,14 @@ public final class FhirFileReader {
                 failures,
                 ignored,
                 mistakes.lines().toList(),
-                documents);
+                documents,
+                notes);
     }
 
     private void flush() {
         sink.ifPresent(consumer -> {
-            consumer.accept(new FhirFileContents(entries, failures, ignored, List.of(), documents));
-            Stream.of(entries, failures, ignored, documents).forEach(List::clear);
+            consumer.accept(new FhirFileContents(entries, failures, ignored, List.of(), documents, notes));
+            Stream.of(entries, failures, ignored, documents, notes).forEach(List::clear);
         });
     }
 
@@ -171,6 +174,10 @@ public final class FhirFileReader {
         List<SourceDocument> found = new ArrayList<>();
         FhirJsonFileParser parser = parser(name, json, found);
         parser.parse();
+        notes.addAll(parser.notes());
+        if (parser.hasSkippedExportMetadata()) {
+            ignored.add(name + EXPORT_METADATA);
+        }
         String type = isXml(text) ? "application/fhir+xml" : FhirDocument.JSON_TYPE;
         found.forEach(each -> documents.add(parser.isWholeFile(each) ? each.withContent(raw, type) : each));
     }
@@ -179,11 +186,15 @@ public final class FhirFileReader {
     private void addLines(String name, byte[] first, ChunkReader chunks) {
         NdjsonChunkDecoder decoder = new NdjsonChunkDecoder();
         int position = 0;
+        boolean skippedMetadata = false;
         try {
             for (byte[] chunk = first; chunk.length > 0; chunk = chunks.next()) {
                 int linesBefore = decoder.lines();
                 int failuresBefore = failures.size();
-                position = parser(name, decoder.decode(chunk), documents).parseLines(position);
+                FhirJsonFileParser parser = parser(name, decoder.decode(chunk), documents);
+                position = parser.parseLines(position);
+                notes.addAll(parser.notes());
+                skippedMetadata |= parser.hasSkippedExportMetadata();
                 failures.subList(failuresBefore, failures.size())
                         .replaceAll(
                                 each -> new ReadFailure(name, linesBefore + each.line(), each.column(), each.cause()));
@@ -194,6 +205,9 @@ public final class FhirFileReader {
                     name,
                     "line %d and all later lines were not read: %s"
                             .formatted(decoder.lines() + 1, unreadable.getMessage())));
+        }
+        if (skippedMetadata) {
+            ignored.add(name + EXPORT_METADATA);
         }
     }
 

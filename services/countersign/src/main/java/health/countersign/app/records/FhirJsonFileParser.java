@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.MalformedException;
 import health.countersign.fhir.StructureValidator;
@@ -14,6 +15,7 @@ import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.rules.resource.FhirDocument;
 import health.countersign.rules.resource.FhirJsonCodec;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +45,9 @@ final class FhirJsonFileParser {
     private final List<ReadFailure> failures;
     private final List<SourceDocument> documents;
     private final ReasonCounts mistakes;
+    private final List<String> notes = new ArrayList<>();
     private int position;
+    private boolean skippedExportMetadata;
 
     /** The confidentiality code of the FHIR document that is being parsed. */
     private Optional<String> restriction = Optional.empty();
@@ -191,12 +195,29 @@ final class FhirJsonFileParser {
         Outline outline = Outline.of(text, from, to);
         if (outline.isBundle()) {
             parseBundle(outline, from, to);
+        } else if (outline.type().isEmpty() && isExportMetadata(from, to)) {
+            skippedExportMetadata = true;
         } else if (outline.type().isEmpty()) {
             add(new JsonSyntaxError(from, "not a FHIR resource: resourceType is missing"));
             position++;
         } else {
             addResource("", true, from, to);
         }
+    }
+
+    /**
+     * Returns whether a JSON document describes a bulk export. Export clients write such documents beside the exported
+     * resources: the events in {@code log.ndjson}, and the manifest (Bulk Data Access 2.0, "Complete Status").
+     */
+    private boolean isExportMetadata(int from, int to) throws IOException {
+        JsonNode tree = TREES.readTree(text, from, to - from);
+        return (tree.has("eventId") && (tree.has("exportId") || tree.has("eventDetail")))
+                || (tree.has("transactionTime") && tree.has("output"));
+    }
+
+    /** Returns whether the text had log events or the manifest of a bulk export, which the parser has skipped. */
+    boolean hasSkippedExportMetadata() {
+        return skippedExportMetadata;
     }
 
     private void parseBundle(Outline outline, int from, int to) throws IOException {
@@ -273,10 +294,8 @@ final class FhirJsonFileParser {
         byte[] body = to == 0 ? EMPTY_OBJECT : Arrays.copyOfRange(text, from, to);
         try {
             JsonNode resource = FhirJsonCodec.read(body);
-            byte[] labeled =
-                    restriction.map(code -> FhirDocument.restrict(body, code)).orElse(body);
-            SourceEntry entry = SourceEntry.of(file, position, fullUrl, standalone, resource, labeled);
-            entries.add(entry);
+            SourceEntry entry = toEntry(fullUrl, standalone, resource, body);
+            addWholeOrSplit(entry, resource);
             StructureValidator.r4().check(resource).stream()
                     .map(finding -> finding.expression().replaceAll("\\[\\d+]", "") + ": " + finding.message())
                     .distinct()
@@ -286,6 +305,33 @@ final class FhirJsonFileParser {
                     .orElseGet(() -> new JsonSyntaxError(from, malformed.getMessage())));
         }
         position++;
+    }
+
+    private SourceEntry toEntry(String fullUrl, boolean standalone, JsonNode resource, byte[] body) {
+        byte[] labeled =
+                restriction.map(code -> FhirDocument.restrict(body, code)).orElse(body);
+        return SourceEntry.of(file, position, fullUrl, standalone, resource, labeled);
+    }
+
+    private void addWholeOrSplit(SourceEntry entry, JsonNode resource) {
+        List<ObjectNode> parts = ProvenanceSplitter.split(resource);
+        if (parts.isEmpty()) {
+            entries.add(entry);
+            return;
+        }
+        for (int index = 0; index < parts.size(); index++) {
+            ObjectNode part = parts.get(index);
+            String fullUrl =
+                    index == 0 ? entry.fullUrl() : "urn:uuid:" + part.path("id").asText();
+            entries.add(toEntry(fullUrl, entry.standalone(), part, FhirJsonCodec.bytes(part)));
+        }
+        notes.add("%s has %,d targets, which is too many for one change; it is sent as %d Provenance resources"
+                .formatted(entry.location(), resource.path("target").size(), parts.size()));
+    }
+
+    /** Returns a message for each resource that is not sent exactly as the text has it. */
+    List<String> notes() {
+        return notes;
     }
 
     private void add(JsonSyntaxError error) {

@@ -28,7 +28,12 @@ public final class OtherFormatExplainer {
                 .filter(path -> unread.contains(path.toString()) && Files.isRegularFile(path))
                 .forEach(file -> explain(file, failures));
         return new FhirFileContents(
-                contents.entries(), failures, contents.ignored(), contents.mistakes(), contents.documents());
+                contents.entries(),
+                failures,
+                contents.ignored(),
+                contents.mistakes(),
+                contents.documents(),
+                contents.notes());
     }
 
     private static void explain(Path file, List<ReadFailure> failures) {

@@ -1,11 +1,14 @@
 package health.countersign.app.submit;
 
+import health.countersign.app.console.StallMonitor;
+import health.countersign.app.console.StallMonitor.Wait;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
-import health.countersign.client.Retry;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.platform.http.Cancellation;
+import health.countersign.platform.http.ConcurrencyLimiter;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -14,8 +17,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -23,15 +29,24 @@ import java.util.function.Supplier;
 /** Client for the requests of an import. It posts Bundles as the given organization, and waits for their outcomes. */
 public final class BundleClient {
     private static final int WAIT_SECONDS = 20;
+    private static final String PROPOSALS = "/v1/proposals/";
 
     private static final Map<String, String> PREFERENCES =
             Map.of("prefer", "wait=%d, handling=lenient, return=minimal".formatted(WAIT_SECONDS));
 
+    /**
+     * The total size of the Bundles that one organization works on at once. More would only make each Bundle miss its
+     * wait, so that it is sent and planned again.
+     */
+    private static final int MAX_BYTES_IN_FLIGHT = 12_000_000;
+
     private final Context context;
     private final Function<OrganizationId, RestClient> services;
-    private final Retry retry;
+    private final ImportRetry retry;
     private final FhirBulkImporter.Settings settings;
+    private final StallMonitor stalls;
     private final LongConsumer latencies;
+    private final Map<OrganizationId, ConcurrencyLimiter> limiters = new HashMap<>();
 
     /**
      * Creates a client.
@@ -39,8 +54,11 @@ public final class BundleClient {
      * @param services returns a client for an organization's service, authenticated as that organization
      */
     public BundleClient(
-            Vertx vertx, Function<OrganizationId, RestClient> services, FhirBulkImporter.Settings settings) {
-        this(vertx, services, settings, nanos -> {});
+            Vertx vertx,
+            Function<OrganizationId, RestClient> services,
+            FhirBulkImporter.Settings settings,
+            StallMonitor stalls) {
+        this(vertx, services, settings, stalls, nanos -> {});
     }
 
     /**
@@ -52,11 +70,13 @@ public final class BundleClient {
             Vertx vertx,
             Function<OrganizationId, RestClient> services,
             FhirBulkImporter.Settings settings,
+            StallMonitor stalls,
             LongConsumer latencies) {
         this.context = vertx.getOrCreateContext();
         this.services = services;
-        this.retry = new Retry(vertx, settings.patience());
+        this.retry = new ImportRetry(settings.patience(), System::nanoTime, vertx::timer);
         this.settings = settings;
+        this.stalls = stalls;
         this.latencies = latencies;
     }
 
@@ -75,7 +95,12 @@ public final class BundleClient {
 
     /** Returns whether an organization reports a change as committed. Fails if its service is unavailable. */
     Future<Boolean> isCommitted(OrganizationId organization, String change) {
-        return retry.send(() -> services.apply(organization).get("/v1/proposals/" + change), Response::pause)
+        Wait wait = stalls.waitFor(organization + " to confirm a change of the earlier run");
+        return retry.task(
+                        () -> explainFailure(wait, services.apply(organization).get(PROPOSALS + change)),
+                        reply -> reply.pause().isPresent() ? Long.MAX_VALUE : 0)
+                .get()
+                .andThen(done -> wait.close())
                 .compose(reply -> isServiceFailure(reply)
                         ? Future.failedFuture(reply.problem().toString())
                         : Future.succeededFuture(reply.isSuccess()
@@ -99,8 +124,8 @@ public final class BundleClient {
     }
 
     /**
-     * Sends a Bundle repeatedly until every entry has a final outcome. Gives up if the configured timeout elapses
-     * without any progress.
+     * Sends a Bundle repeatedly until every entry has a final outcome. Gives up if the import makes no progress
+     * for the configured timeout.
      *
      * @param card the card for the Bundle; if empty, the settings or the server choose the card
      */
@@ -109,42 +134,88 @@ public final class BundleClient {
         String path = "/fhir" + settings.query()
                 + card.map(id -> separator + "card=" + id.value()).orElse("");
         long start = System.nanoTime();
-        return send(author, path, bundle, Long.MAX_VALUE)
+        Wait wait = stalls.waitFor("%s to commit a Bundle of %,d kB".formatted(author, bundle.length() / 1_000 + 1));
+        wait.explain("not sent yet, because earlier Bundles are in progress");
+        Supplier<Future<Response>> task =
+                retry.task(() -> post(author, path, bundle, wait), BundleClient::countPending);
+        return limiters.computeIfAbsent(author, id -> new ConcurrencyLimiter(MAX_BYTES_IN_FLIGHT))
+                .run(bundle.length(), Cancellation.NEVER, () -> {
+                    wait.explain("no response yet");
+                    return task.get();
+                })
+                .andThen(done -> wait.close())
                 .onSuccess(response -> latencies.accept(System.nanoTime() - start));
     }
 
-    private Future<Response> send(OrganizationId author, String path, Buffer bundle, long before) {
-        return retry.send(
-                        () -> services.apply(author).post(path, bundle, PREFERENCES),
-                        response -> countPending(response) > 0 ? Optional.of(Duration.ZERO) : response.pause())
-                .compose(response -> {
-                    long pending = countPending(response);
-                    return pending > 0 && pending < before
-                            ? send(author, path, bundle, pending)
-                            : Future.succeededFuture(response);
-                });
+    private Future<Response> post(OrganizationId author, String path, Buffer bundle, Wait wait) {
+        return explainFailure(wait, services.apply(author).post(path, bundle, PREFERENCES))
+                .onSuccess(response -> explainPending(author, pendingEntries(response), wait));
+    }
+
+    /** Explains the first undecided entry, because later entries are often only waiting for that one. */
+    private void explainPending(OrganizationId author, List<BundleEntryResponse> pending, Wait wait) {
+        if (pending.isEmpty()) {
+            return;
+        }
+        BundleEntryResponse first = pending.get(0);
+        Consumer<String> explain = cause -> wait.explain(
+                "undecided entries: %,d".formatted(pending.size()) + (cause.isEmpty() ? "" : "; " + cause));
+        if (first.change().isEmpty()) {
+            explain.accept(first.reason());
+        } else {
+            // The service reports its outages only after a wait.
+            services.apply(author)
+                    .get(PROPOSALS + first.change(), Duration.ofSeconds(1))
+                    .map(reply -> reply.isSuccess() ? DelayExplainer.ofChange(reply.json()) : "")
+                    .otherwise("")
+                    .onSuccess(explain::accept);
+        }
+    }
+
+    private static Future<Response> explainFailure(Wait wait, Future<Response> request) {
+        return request.andThen(result -> {
+            if (result.failed() || !result.result().isSuccess()) {
+                wait.explain(DelayExplainer.ofFailure(result));
+            }
+        });
     }
 
     private static long countPending(Response response) {
+        return response.pause().isPresent()
+                ? Long.MAX_VALUE
+                : pendingEntries(response).size();
+    }
+
+    private static List<BundleEntryResponse> pendingEntries(Response response) {
         return !response.isSuccess()
-                ? 0
+                ? List.of()
                 : response.json().getJsonArray("entry").stream()
-                        .filter(entry -> new BundleEntryResponse((JsonObject) entry).isPending())
-                        .count();
+                        .map(entry -> new BundleEntryResponse((JsonObject) entry))
+                        .filter(BundleEntryResponse::isPending)
+                        .toList();
     }
 
     /** Waits until the given organization reports the change as final, and returns the id of the change's card. */
     Future<String> awaitCard(OrganizationId organization, String change) {
-        return retry.send(
-                        () -> services.apply(organization)
-                                .get("/v1/proposals/" + change, Duration.ofSeconds(WAIT_SECONDS)),
-                        reply -> reply.status() == 404
-                                        || reply.problem().retryable()
-                                        || (reply.isSuccess() && !reply.json().getBoolean("final", false))
-                                ? Optional.of(Duration.ZERO)
-                                : Optional.empty())
+        Wait wait = stalls.waitFor(organization + " to receive change " + change);
+        Supplier<Future<Response>> request = () -> explainFailure(
+                        wait, services.apply(organization).get(PROPOSALS + change, Duration.ofSeconds(WAIT_SECONDS)))
+                .onSuccess(reply -> {
+                    if (reply.isSuccess()) {
+                        wait.explain(DelayExplainer.ofChange(reply.json()));
+                    }
+                });
+        return retry.task(request, reply -> isFinal(reply) ? 0 : Long.MAX_VALUE)
+                .get()
+                .andThen(done -> wait.close())
                 .compose(reply -> reply.isSuccess()
                         ? Future.succeededFuture(reply.json().getString("card"))
                         : Future.failedFuture(reply.problem().toString()));
+    }
+
+    private static boolean isFinal(Response status) {
+        return status.isSuccess()
+                ? status.json().getBoolean("final", false)
+                : status.status() != 404 && !status.problem().retryable();
     }
 }

@@ -1,6 +1,7 @@
 package health.countersign.app.submit;
 
 import health.countersign.app.console.ProgressReporter;
+import health.countersign.app.console.StallMonitor;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.spill.ScratchSpace;
 import health.countersign.client.RestClient;
@@ -24,13 +25,14 @@ public final class FhirBulkImporter {
     private final Function<OrganizationId, RestClient> services;
     private final Settings settings;
     private final ProgressReporter progress;
+    private final StallMonitor stalls;
 
     /**
      * The settings of an import.
      *
      * @param authors returns the organization that writes a given card section
      * @param query the query string for posting Bundles, including the question mark; may be empty
-     * @param patience how long to wait for the outcome of each Bundle
+     * @param patience how long to keep waiting while the import makes no progress
      * @param atOnce the maximum number of groups of related patients that are sent concurrently
      */
     public record Settings(Function<Section, OrganizationId> authors, String query, Duration patience, int atOnce) {}
@@ -42,11 +44,16 @@ public final class FhirBulkImporter {
      * @param progress advances by one step for each entry
      */
     public FhirBulkImporter(
-            Vertx vertx, Function<OrganizationId, RestClient> services, Settings settings, ProgressReporter progress) {
+            Vertx vertx,
+            Function<OrganizationId, RestClient> services,
+            Settings settings,
+            ProgressReporter progress,
+            StallMonitor stalls) {
         this.vertx = vertx;
         this.services = services;
         this.settings = settings;
         this.progress = progress;
+        this.stalls = stalls;
     }
 
     /**
@@ -63,7 +70,7 @@ public final class FhirBulkImporter {
     public Result run(List<SourceEntry> entries) {
         Queue<Long> nanos = new ConcurrentLinkedQueue<>();
         try (ScratchSpace space = new ScratchSpace(ScratchSpace.defaultDirectory())) {
-            BundleClient client = new BundleClient(vertx, services, settings, nanos::add);
+            BundleClient client = new BundleClient(vertx, services, settings, stalls, nanos::add);
             ImportRun run = new ImportRun(ImportInput.of(entries, space), client, Optional.empty());
             int repeated = Math.toIntExact(run.report().repeated());
             entries.stream().limit(repeated).forEach(entry -> progress.step());

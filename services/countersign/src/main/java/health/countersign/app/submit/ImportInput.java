@@ -24,6 +24,7 @@ public final class ImportInput {
     private final RecordFile failures;
     private final RecordFile ignored;
     private final List<String> mistakes = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
 
     private ImportInput(ScratchSpace space, StageProgress progress) {
         this.space = space;
@@ -66,6 +67,7 @@ public final class ImportInput {
         piece.failures().forEach(failure -> failures.append(List.of(failure.text())));
         piece.ignored().forEach(line -> ignored.append(List.of(line)));
         mistakes.addAll(piece.mistakes());
+        notes.addAll(piece.notes());
         progress.stepTo(entries.count());
     }
 
@@ -95,6 +97,11 @@ public final class ImportInput {
     /** Returns one line for each kind of value that does not conform to FHIR R4. */
     public List<String> mistakes() {
         return List.copyOf(mistakes);
+    }
+
+    /** Returns a message for each resource that had to be split into several entries. */
+    List<String> notes() {
+        return List.copyOf(notes);
     }
 
     public ScratchSpace space() {

@@ -69,7 +69,7 @@ public final class ImportReport {
         return outcomeNumbers.isSet(entry);
     }
 
-    Optional<EntryOutcome> find(long entry) {
+    synchronized Optional<EntryOutcome> find(long entry) {
         if (!hasOutcome(entry)) {
             return Optional.empty();
         }

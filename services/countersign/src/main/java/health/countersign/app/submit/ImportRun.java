@@ -91,8 +91,12 @@ public final class ImportRun {
         Digest digest = part.digest();
         Checkpoint checkpoint = log.map(found -> found.findConfirmed(digest)).orElseGet(Checkpoint::empty);
         List<SourceResourceHistory> remaining = checkpoint.remaining(part);
-        AsyncResult<PartOutcome> result = client.call(() ->
-                new RelatedPatientsSubmitter(client, remaining, entry -> count(part.numberOf(entry), progress)).run());
+        AsyncResult<PartOutcome> result = client.call(() -> new RelatedPatientsSubmitter(
+                        client,
+                        remaining,
+                        entry -> report.find(part.numberOf(entry)),
+                        entry -> count(part.numberOf(entry), progress))
+                .run());
         if (result.failed()) {
             throw new IllegalStateException("cannot process a response: " + result.cause(), result.cause());
         }

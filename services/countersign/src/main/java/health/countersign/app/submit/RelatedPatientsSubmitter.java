@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Sends the FHIR resources of one group of related patients as a sequence of Bundles. A resource is sent before the
@@ -37,6 +38,9 @@ final class RelatedPatientsSubmitter {
     private final Map<SourceResourceHistory, State> failed = new HashMap<>();
     private final Map<String, OrganizationId> changes = new HashMap<>();
     private final Set<String> awaited = new HashSet<>();
+    /** The resources that an earlier part has stored. This part only refers to them, and does not send them again. */
+    private final Map<SourceResourceHistory, EntryOutcome> storedEarlier = new LinkedHashMap<>();
+
     private final boolean hasPatientData;
     private int maxEntries = Integer.MAX_VALUE;
     private boolean medicationsPostponed;
@@ -45,24 +49,49 @@ final class RelatedPatientsSubmitter {
     /**
      * Creates a submitter.
      *
+     * @param earlier returns the outcome that an entry had in an earlier part of this import
      * @param onOutcome receives each entry as soon as its outcome is known
      */
-    RelatedPatientsSubmitter(BundleClient client, List<SourceResourceHistory> items, Consumer<SourceEntry> onOutcome) {
+    RelatedPatientsSubmitter(
+            BundleClient client,
+            List<SourceResourceHistory> items,
+            Function<SourceEntry, Optional<EntryOutcome>> earlier,
+            Consumer<SourceEntry> onOutcome) {
         this.client = client;
         this.onOutcome = onOutcome;
         this.hasPatientData = items.stream().anyMatch(item -> item.personal);
         Map<SourceResourceHistory, Iterator<SourceEntry>> versions = new LinkedHashMap<>();
-        items.forEach(item -> versions.put(item, item.versionsToSend().iterator()));
+        Function<SourceResourceHistory, Optional<EntryOutcome>> stored = item ->
+                earlier.apply(item.latest()).filter(outcome -> outcome.state().isOnCard());
+        items.forEach(item -> stored.apply(item)
+                .filter(outcome -> !outcome.name().isEmpty() && isLocatedByOutcome(item))
+                // A resource whose target was not stored must be sent again, with the resolved reference.
+                .filter(outcome -> item.targets.values().stream()
+                        .allMatch(target ->
+                                !target.isSupported() || stored.apply(target).isPresent()))
+                .ifPresentOrElse(
+                        outcome -> storedEarlier.put(item, outcome),
+                        () -> versions.put(item, item.versionsToSend().iterator())));
         while (!versions.isEmpty()) {
             versions.forEach((item, next) -> add(item, next.next()));
             versions.values().removeIf(next -> !next.hasNext());
         }
     }
 
+    /**
+     * Returns whether one outcome locates a resource for all parts. A shared resource can have a copy on each card, and
+     * the versions of a resource can have different outcomes. A Patient is always sent, because it determines the card
+     * of resources that name no patient.
+     */
+    private static boolean isLocatedByOutcome(SourceResourceHistory item) {
+        return item.versionsToSend().size() == 1
+                && !item.latest().subjects().isEmpty()
+                && !item.latest().isPatient();
+    }
+
     private void add(SourceResourceHistory item, SourceEntry entry) {
-        ResourceSectionTable sections = ResourceSectionTable.r4();
-        if (sections.supports(entry.type())) {
-            waiting.add(new ResourceWithAuthor(item, entry, client.author(sections.sectionOf(entry.type()))));
+        if (ResourceSectionTable.r4().supports(entry.type())) {
+            waiting.add(withAuthor(item, entry));
         } else {
             outcomes.put(entry, EntryOutcome.notStored(State.LEFT_OUT, "unsupported resource type: " + entry.type()));
             onOutcome.accept(entry);
@@ -71,13 +100,42 @@ final class RelatedPatientsSubmitter {
 
     /** Sends all entries. The future completes when the result of every entry is known. */
     Future<PartOutcome> run() {
+        Map<String, Future<String>> cards = new HashMap<>();
+        storedEarlier.forEach((item, outcome) -> {
+            ResourceWithAuthor each = withAuthor(item, item.latest());
+            outcomes.put(each.entry(), outcome);
+            locate(each, outcome.change(), outcome.name(), cards);
+        });
+        return Future.join(List.copyOf(cards.values())).compose(all -> sendRemaining(), unavailable -> {
+            waiting.forEach(each -> recordResult(each, State.UNDECIDED, String.valueOf(unavailable.getMessage())));
+            return Future.succeededFuture(new PartOutcome(outcomes, lastChanges, serviceFailed));
+        });
+    }
+
+    private ResourceWithAuthor withAuthor(SourceResourceHistory item, SourceEntry entry) {
+        return new ResourceWithAuthor(
+                item, entry, client.author(ResourceSectionTable.r4().sectionOf(entry.type())));
+    }
+
+    /**
+     * Looks up the card of a stored resource, so that later resources can refer to it.
+     *
+     * @param cards the lookups so far, by change
+     */
+    private void locate(ResourceWithAuthor each, String change, String name, Map<String, Future<String>> cards) {
+        changes.put(change, each.author());
+        cards.computeIfAbsent(change, id -> client.awaitCard(each.author(), id))
+                .onSuccess(card -> recordLocation(each, card, name));
+    }
+
+    private Future<PartOutcome> sendRemaining() {
         dropEntriesWithoutPatient();
         if (waiting.isEmpty()) {
             return Future.succeededFuture(new PartOutcome(outcomes, lastChanges, serviceFailed));
         }
         BatchBundle bundle = nextBundle();
         return (wouldPublishMedication(bundle) ? sendToPatientsCard(bundle) : send(bundle, Optional.empty()))
-                .compose(v -> run());
+                .compose(v -> sendRemaining());
     }
 
     private Future<Void> send(BatchBundle bundle, Optional<CardId> card) {
@@ -232,11 +290,7 @@ final class RelatedPatientsSubmitter {
             BundleEntryResponse result = new BundleEntryResponse(responses.getJsonObject(i));
             ResourceWithAuthor each = entries.get(i);
             recordResponse(each, result);
-            result.name().ifPresent(name -> {
-                changes.put(result.change(), each.author());
-                cards.computeIfAbsent(result.change(), change -> client.awaitCard(each.author(), change))
-                        .onSuccess(card -> recordLocation(each, card, name));
-            });
+            result.name().ifPresent(name -> locate(each, result.change(), name, cards));
         }
         return Future.join(List.copyOf(cards.values())).<Void>mapEmpty().otherwiseEmpty();
     }

@@ -30,7 +30,7 @@ public record SubmissionSummary(ImportInput input, ImportReport report) {
         MappedHashTable cards = input.space().newTable();
         ReasonTable duplicates = new ReasonTable(input.space());
         Map<State, ReasonTable> reasons = new EnumMap<>(State.class);
-        Stream.of(State.COMMITTED, State.REFUSED, State.LEFT_OUT)
+        Stream.of(State.COMMITTED, State.UNDECIDED, State.REFUSED, State.LEFT_OUT)
                 .forEach(state -> reasons.put(state, new ReasonTable(input.space())));
         report.forEach((outcome, entry) -> {
             if (!outcome.card().isEmpty() && cards.putIfAbsent(outcome.card(), entry) == entry) {
@@ -45,10 +45,12 @@ public record SubmissionSummary(ImportInput input, ImportReport report) {
         });
         printCounts(lines);
         reasons.get(State.COMMITTED).print(rows("new id", lines));
+        reasons.get(State.UNDECIDED).print(rows("delayed by", lines));
         reasons.get(State.REFUSED).print(rows("refused", lines));
         reasons.get(State.LEFT_OUT).print(rows("not sent", lines));
         input.failures().forEach(rows("not read", lines));
         input.ignored().forEach(rows("not read", lines));
+        input.notes().forEach(rows("split", lines));
         input.mistakes().forEach(rows("not FHIR R4", lines));
         report.documents().forEach(rows("document", lines));
         duplicates.print(rows("same person?", lines));

@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FhirFileReaderTest {
     private static final String PATIENT =
@@ -199,6 +202,55 @@ class FhirFileReaderTest {
                 .singleElement()
                 .satisfies(failure -> assertThat(failure.file()).isEqualTo("pom.xml"));
         assertThat(names(read(bundle))).containsExactly("Patient/p", "Flag/f");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20_000})
+    void skipsTheLogAndTheManifestOfABulkExport(int events) throws IOException {
+        String event = "{\"exportId\":\"7\",\"eventId\":\"download_complete\",\"eventDetail\":{\"fileSize\":9}}\n";
+        Files.writeString(folder.resolve("log.ndjson"), event.repeat(events));
+        Files.writeString(folder.resolve("manifest.json"), "{\"transactionTime\":\"2026\",\n\"output\":[]}");
+        Files.writeString(folder.resolve("Patient.ndjson"), PATIENT);
+
+        FhirFileContents records = FhirFileReader.read(List.of(folder), InputStream.nullInputStream());
+
+        assertThat(names(records)).containsExactly("Patient/p");
+        assertThat(records.failures()).isEmpty();
+        assertThat(records.ignored()).map(line -> line.split(":", 2)[0]).containsExactly("log.ndjson", "manifest.json");
+    }
+
+    @Test
+    void linesAfterALogEventAreStillReadAndChecked() {
+        FhirFileContents records =
+                read("{\"exportId\":\"7\",\"eventId\":\"kickoff\"}\n" + PATIENT + "\n{\"id\":\"x\"}");
+
+        assertThat(names(records)).containsExactly("Patient/p");
+        assertThat(records.failures()).singleElement().matches(failure -> failure.line() == 3);
+    }
+
+    @Test
+    void splitsAProvenanceThatNoChangeCanHoldAndSaysSo() {
+        List<String> targets = IntStream.rangeClosed(0, ProvenanceSplitter.MAX_TARGETS)
+                .mapToObj(i -> "Observation/" + i)
+                .toList();
+
+        FhirFileContents records = read(provenance(targets, ""));
+
+        assertThat(names(records)).hasSize(2).startsWith("Provenance/all").doesNotHaveDuplicates();
+        assertThat(names(records)).isEqualTo(names(read(provenance(targets, ""))));
+        assertThat(records.entries().stream().flatMap(entry -> entry.references().stream()))
+                .isEqualTo(targets);
+        assertThat(records.notes()).singleElement().asString().contains("22,001 targets", "as 2 Provenance");
+        assertThat(names(read(provenance(targets.subList(1, targets.size()), ""))))
+                .hasSize(1);
+        assertThat(names(read(provenance(targets, ",\"signature\":[{}]")))).hasSize(1);
+    }
+
+    private static String provenance(List<String> targets, String moreFields) {
+        return targets.stream()
+                .map(target -> "{\"reference\":\"" + target + "\"}")
+                .collect(Collectors.joining(
+                        ",", "{\"resourceType\":\"Provenance\",\"id\":\"all\",\"target\":[", "]" + moreFields + "}"));
     }
 
     private static FhirFileContents read(String text) {

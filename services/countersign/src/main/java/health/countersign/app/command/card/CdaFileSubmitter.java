@@ -5,6 +5,7 @@ import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
+import health.countersign.app.console.StallMonitor;
 import health.countersign.app.records.FileFormat;
 import health.countersign.app.records.FileFormatDetector;
 import health.countersign.client.Response;
@@ -39,10 +40,11 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout,
     /** Sends the files and returns the exit code. */
     int send(List<Path> files) {
         GatewayConnection gateway = GatewayConnection.of(caller, caller::organization, "CDA documents");
-        return new FileSequenceSubmitter(console).send(files, file -> send(gateway, file));
+        return new FileSequenceSubmitter(console)
+                .send(files, "the gateway at " + gateway.address(), (file, wait) -> send(gateway, file, wait));
     }
 
-    private int send(GatewayConnection gateway, Path file) {
+    private int send(GatewayConnection gateway, Path file, StallMonitor.Wait wait) {
         Buffer document = GatewayConnection.read(file, "export a smaller document");
         String path = "/v1/documents" + (newRegistration ? "?registration=new" : "");
         Response reply = gateway.sendFile(
@@ -60,7 +62,8 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout,
         }
         JsonObject report = reply.json();
         printMapping(report);
-        JsonObject status = timeout.isZero() ? report : gateway.awaitDelivery(report.getString("message"), timeout);
+        JsonObject status =
+                timeout.isZero() ? report : gateway.awaitDelivery(report.getString("message"), timeout, wait);
         Stream.of(report, status)
                 .flatMap(source -> source.getJsonArray("warnings", new JsonArray()).stream())
                 .distinct()

@@ -65,7 +65,8 @@ record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCall
                     .map(authors)
                     .distinct()
                     .collect(Collectors.toMap(id -> id, id -> caller.service(vertx, id)));
-            ImportRun run = new ImportRun(input, new BundleClient(vertx, services::get, settings), log);
+            ImportRun run =
+                    new ImportRun(input, new BundleClient(vertx, services::get, settings, console.stalls()), log);
             run.resume(console::note);
             try (ProgressReporter progress =
                     console.progressWithRate("entries", run.report().remaining(), UNIT)) {

@@ -2,6 +2,7 @@ package health.countersign.app.command.card;
 
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.console.CommandFailure;
+import health.countersign.app.console.StallMonitor;
 import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
@@ -99,10 +100,24 @@ public record GatewayConnection(URI address, Supplier<String> token) {
     }
 
     /** Polls the status of a message until it is final or the timeout expires, and returns the last status. */
-    public JsonObject awaitDelivery(String message, Duration timeout) {
-        Response status = send((vertx, client) ->
-                new Retry(vertx, timeout).send(() -> client.get("/v1/messages/" + message), GatewayConnection::pause));
+    public JsonObject awaitDelivery(String message, Duration timeout, StallMonitor.Wait wait) {
+        Response status = send((vertx, client) -> new Retry(vertx, timeout)
+                .send(
+                        () -> client.get("/v1/messages/" + message)
+                                .onSuccess(reply -> wait.explain(
+                                        reply.isSuccess()
+                                                ? describe(reply.json())
+                                                : reply.problem().toString())),
+                        GatewayConnection::pause));
         return CallerOptions.requireSuccess(status).json();
+    }
+
+    /** Describes the status of a message that the gateway has not delivered yet. */
+    private static String describe(JsonObject status) {
+        String reason = status.getString("reason", "");
+        return "its state is " + status.getString("state")
+                + (reason == null || reason.isEmpty() ? "" : " (" + reason + ")")
+                + (status.getString("heldBackBy") == null ? "" : ", behind message " + status.getString("heldBackBy"));
     }
 
     /** Returns whether the gateway still tries to deliver the message with this status. */

@@ -39,7 +39,10 @@ record PatientFileSubmitter(
         String id = call(lookup);
         console.line("patient " + id);
         return new FileSequenceSubmitter(console)
-                .send(List.copyOf(formats.keySet()), file -> send(file, formats.get(file), id));
+                .send(
+                        List.copyOf(formats.keySet()),
+                        caller.service().toString(),
+                        (file, wait) -> send(file, formats.get(file), id));
     }
 
     private static Function<PatientDocumentClient, Future<String>> lookup(String patient) {

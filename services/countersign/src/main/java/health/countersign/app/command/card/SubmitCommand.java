@@ -5,9 +5,11 @@ import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
+import health.countersign.app.console.StallMonitor;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.spill.ScratchSpace;
 import health.countersign.app.submit.CheckpointLog;
+import health.countersign.app.submit.DelayExplainer;
 import health.countersign.app.submit.ImportInput;
 import health.countersign.app.submit.ImportReport;
 import health.countersign.app.submit.StageProgress;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -117,7 +120,8 @@ public final class SubmitCommand extends ServiceCommand {
             names = "--wait",
             paramLabel = "SECONDS",
             defaultValue = "60",
-            description = "Maximum time to wait for the outcome of each change (default: ${DEFAULT-VALUE}).")
+            description = "Maximum time to wait for the outcome of each change. An import waits as long as it makes"
+                    + " progress within this time (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(names = "--no-wait", description = "Exit as soon as the service has accepted the change.")
@@ -191,13 +195,17 @@ public final class SubmitCommand extends ServiceCommand {
         String key = UUID.randomUUID().toString();
         String path = (card == null ? "/v1/cards" : "/v1/cards/%s/changes".formatted(card))
                 + (newRegistration ? "?registration=new" : "");
-        JsonObject accepted = caller.call(api -> api.post(path, change.json(), Optional.of(key)))
-                .json();
-        console.line("change " + accepted.getString("change"));
-        console.line("card   " + accepted.getString("card"));
-        return noWait
-                ? ExitCode.OK
-                : printOutcome(console, caller.outcome(accepted.getString("change"), Math.max(2, seconds)));
+        try (StallMonitor.Wait wait = console.stalls().waitFor(caller.service() + " to commit the change")) {
+            JsonObject accepted = caller.call(api -> api.post(path, change.json(), Optional.of(key)))
+                    .json();
+            console.line("change " + accepted.getString("change"));
+            console.line("card   " + accepted.getString("card"));
+            Consumer<JsonObject> explain = status -> wait.explain(DelayExplainer.ofChange(status));
+            return noWait
+                    ? ExitCode.OK
+                    : printOutcome(
+                            console, caller.outcome(accepted.getString("change"), Math.max(2, seconds), explain));
+        }
     }
 
     private int fileDocuments(Console console) {

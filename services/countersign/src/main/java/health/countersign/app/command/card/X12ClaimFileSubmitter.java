@@ -6,6 +6,7 @@ import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
+import health.countersign.app.console.StallMonitor;
 import health.countersign.client.Response;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Organization;
@@ -55,11 +56,12 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
      * @param explicitOrg whether the user specified the organization to act as
      */
     int send(List<Path> files, boolean explicitOrg) {
-        int exitCode = new FileSequenceSubmitter(console).send(files, file -> send(file, explicitOrg));
+        int exitCode = new FileSequenceSubmitter(console)
+                .send(files, "the gateway", (file, wait) -> send(file, explicitOrg, wait));
         return exitCode == ExitCode.NOT_YET && timeout.isZero() ? ExitCode.OK : exitCode;
     }
 
-    private int send(Path file, boolean explicitOrg) {
+    private int send(Path file, boolean explicitOrg, StallMonitor.Wait wait) {
         Buffer content = GatewayConnection.read(file, "split it into smaller files");
         String type = InterchangeReader.firstSetType(content.getBytes());
         boolean isFromPayer = PayerResponseHandler.takes(type);
@@ -67,7 +69,7 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
                 GatewayConnection.of(caller, () -> organization(explicitOrg, isFromPayer), "X12 claims");
         String route =
                 type.equals("270") ? "/v1/eligibility?format=json" : "/v1/claims?remittance=" + responseDir.isPresent();
-        Response reply = postAndAwait(gateway, isFromPayer ? "/v1/remittances" : route, content);
+        Response reply = postAndAwait(gateway, isFromPayer ? "/v1/remittances" : route, content, wait);
         if (reply.status() == 404) {
             throw CommandFailure.usage(
                     gateway.address() + " does not accept claims; --url must be the address of a gateway");
@@ -114,13 +116,20 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
      * Posts the claim file, and then polls for the result by posting the same file again. Polling stops when the
      * gateway has tried to deliver every claim, or on timeout.
      */
-    private Response postAndAwait(GatewayConnection gateway, String route, Buffer file) {
+    private Response postAndAwait(GatewayConnection gateway, String route, Buffer file, StallMonitor.Wait wait) {
         long deadline = System.nanoTime() + timeout.toNanos();
+        wait.explain("no response from " + gateway.address() + " yet");
         return gateway.sendFile(
                 client -> client.post(route, file, Map.of("prefer", "wait=" + secondsUntil(deadline))),
                 timeout,
-                reply -> claims(reply.json()).stream()
-                        .anyMatch(claim -> claim.getString("state").equals("queued")));
+                reply -> {
+                    List<JsonObject> queued = claims(reply.json()).stream()
+                            .filter(claim -> claim.getString("state").equals("queued"))
+                            .toList();
+                    wait.explain(
+                            "claims that %s has not delivered yet: %,d".formatted(gateway.address(), queued.size()));
+                    return !queued.isEmpty();
+                });
     }
 
     private static long secondsUntil(long deadlineNanos) {

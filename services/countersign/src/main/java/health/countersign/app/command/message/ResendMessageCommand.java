@@ -4,6 +4,7 @@ import health.countersign.app.command.card.GatewayConnection;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
+import health.countersign.app.console.StallMonitor;
 import health.countersign.client.Response;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -61,7 +62,10 @@ final class ResendMessageCommand extends MessageCommandBase {
             printReport(console, queued.json());
             return ExitCode.OK;
         }
-        JsonObject report = gateway().awaitDelivery(id, Duration.ofSeconds(Math.max(1, seconds)));
+        JsonObject report;
+        try (StallMonitor.Wait wait = console.stalls().waitFor("the gateway to deliver message " + id)) {
+            report = gateway().awaitDelivery(id, Duration.ofSeconds(Math.max(1, seconds)), wait);
+        }
         printReport(console, report);
         if (GatewayConnection.isPending(report)) {
             return ExitCode.NOT_YET;

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
@@ -181,6 +182,11 @@ public final class CallerOptions {
      * change was resubmitted under a new id, returns the status of the new change.
      */
     public JsonObject outcome(String change, int seconds) {
+        return outcome(change, seconds, status -> {});
+    }
+
+    /** Works like {@link #outcome(String, int)}, and passes each intermediate status to an observer. */
+    public JsonObject outcome(String change, int seconds, Consumer<JsonObject> observer) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         JsonObject report = JsonObject.of("change", change);
         long left;
@@ -189,6 +195,7 @@ public final class CallerOptions {
             left = Math.max(0, TimeUnit.NANOSECONDS.toSeconds(deadline - System.nanoTime()));
             Duration wait = Duration.ofSeconds(Math.min(left, MAX_REQUEST_SECONDS));
             report = call(api -> api.get(path, wait)).json();
+            observer.accept(report);
         } while (report.containsKey("replacedBy") || (!report.getBoolean("final") && left > 0));
         return report;
     }

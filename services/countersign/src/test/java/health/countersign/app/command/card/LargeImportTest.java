@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -71,12 +72,34 @@ class LargeImportTest {
         assertThat(folder.resolve("state")).isEmptyDirectory();
     }
 
+    @Test
+    void doesNotSendEarlierPartsOfAPatientAgainForAResourceThatRefersToThem() throws Exception {
+        int observations = 20_500;
+        String observation =
+                "{\"resourceType\":\"Observation\",\"id\":\"o%d\",\"subject\":{\"reference\":\"Patient/p\"}%s}";
+        List<String> lines = new ArrayList<>(List.of("{\"resourceType\":\"Patient\",\"id\":\"p\"}"));
+        IntStream.range(0, observations).forEach(i -> lines.add(observation.formatted(i, "")));
+        lines.add(observation.formatted(observations, ",\"derivedFrom\":[{\"reference\":\"Observation/o0\"}]"));
+        Files.write(Files.createDirectory(folder.resolve("export")).resolve("all.ndjson"), lines);
+
+        awaitSuccess(start(256));
+
+        assertThat(server.received())
+                .filteredOn(name -> name.startsWith("Observation"))
+                .hasSize(observations + 1);
+        assertThat(Files.readAllLines(folder.resolve("out"))).contains("  committed        20,502");
+    }
+
     private Process start() throws IOException {
+        return start(HEAP_MIB);
+    }
+
+    private Process start(int heapMib) throws IOException {
         Files.createDirectories(folder.resolve("temp"));
         List<String> command = JavaCommandBuilder.command(
                 CountersignMain.class.getName(),
                 List.of(
-                        "-Xmx" + HEAP_MIB + "m",
+                        "-Xmx" + heapMib + "m",
                         "-XX:+ExitOnOutOfMemoryError",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1"),
