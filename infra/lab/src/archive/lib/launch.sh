@@ -74,6 +74,7 @@ start() { # jar classes.gz commit arguments...
         case "$word" in
             -*) ;;
             up | load) quick=("${busy[@]}") command=$word && break ;;
+            demo) case " $* " in *' --input'[' =']*) quick=("${busy[@]}") ;; esac && break ;;
             run | cluster) quick=() command=$word && break ;;
             *) break ;;
         esac

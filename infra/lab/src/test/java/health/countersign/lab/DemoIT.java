@@ -19,6 +19,7 @@ import health.countersign.lab.leak.SectionVisibilityCheck;
 import health.countersign.lab.leak.SharedDataScanner;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.ledger.Ed25519;
+import health.countersign.processes.ChildJvmProcess;
 import health.countersign.processes.LongRunning;
 import health.countersign.server.page.NodeJsModuleRunner;
 import io.vertx.core.json.JsonObject;
@@ -81,6 +82,21 @@ class DemoIT {
                     .isEmpty();
         }
         assertRebuildsReadModel(files, before);
+    }
+
+    @Test
+    void interruptedDemoEndsWithoutFinishingAndDeletesItsData() throws Exception {
+        Path temporary = Files.createDirectory(directory.resolve("temporary"));
+        Map<String, String> environment = Map.of("_JAVA_OPTIONS", "-Djava.io.tmpdir=" + temporary);
+        try (ChildJvmProcess demo = ChildJvmProcess.start(directory, environment, LabMain.class, "demo")) {
+            Path data = Path.of(demo.awaitOutput("data and logs in (\\S+)\\n").group(1));
+            demo.awaitOutput("entries for \\d+ patients");
+
+            demo.stop();
+
+            assertThat(demo.output()).contains("the demo was interrupted").doesNotContain("verdict");
+            assertThat(data).hasParentRaw(temporary).doesNotExist();
+        }
     }
 
     private void assertRebuildsReadModel(ConsortiumDirectoryLayout files, Map<String, JsonObject> before)

@@ -93,6 +93,8 @@ class LauncherTest {
         fakeJava(tools, "17");
 
         assertThat(run(launcher, Map.of(), "--verbose", "demo").lines()).contains(C1_ONLY);
+        assertThat(run(launcher, Map.of(), "demo", "--input", "patients").lines())
+                .doesNotContain(C1_ONLY);
         assertThat(run(launcher, Map.of(), "--verbose", "up").lines()).doesNotContain(C1_ONLY);
         assertThat(run(launcher, Map.of(), "run", "medical").lines()).doesNotContain(C1_ONLY);
     }

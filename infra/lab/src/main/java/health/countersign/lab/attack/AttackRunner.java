@@ -1,5 +1,6 @@
 package health.countersign.lab.attack;
 
+import health.countersign.app.console.StallMonitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,19 +44,19 @@ public final class AttackRunner {
     }
 
     /** Runs every attack. An attack that cannot be carried out counts as not blocked. */
-    public Report run(AttackToolkit context, BiConsumer<Attack, Attack.Result> listener) {
+    public Report run(AttackToolkit context, StallMonitor stalls, BiConsumer<Attack, Attack.Result> listener) {
         List<Attack.Result> results = new ArrayList<>();
         for (Attack attack : all) {
-            Attack.Result result = runOne(attack, context);
+            Attack.Result result = runOne(attack, context, stalls);
             results.add(result);
             listener.accept(attack, result);
         }
         return new Report(all, results);
     }
 
-    private static Attack.Result runOne(Attack attack, AttackToolkit context) {
+    private static Attack.Result runOne(Attack attack, AttackToolkit context, StallMonitor stalls) {
         try {
-            return attack.run(context);
+            return stalls.during("the organizations to react to " + attack.name(), () -> attack.run(context));
         } catch (TimeoutException timeout) {
             return Attack.Result.succeeded("timed out waiting for the result of the attack");
         } catch (Exception failure) {

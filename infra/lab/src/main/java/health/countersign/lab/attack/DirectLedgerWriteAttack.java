@@ -5,6 +5,7 @@ import health.countersign.domain.Signature;
 import health.countersign.ledger.Asset;
 import health.countersign.ledger.Base58;
 import health.countersign.ledger.Fulfillment;
+import health.countersign.ledger.LaneTransactionBuilder;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Output;
 import health.countersign.ledger.SigningKey;
@@ -55,8 +56,7 @@ final class DirectLedgerWriteAttack extends Attack {
     /** Returns a transaction that imitates the first transaction of a lane but is signed by only one member. */
     private static Transaction rogueGenesis(AttackToolkit context, SigningKey key) {
         String owner = Base58.encode(key.publicKey().bytes());
-        Asset agreed = context.forger()
-                .transactions()
+        Asset agreed = new LaneTransactionBuilder(context.clients().consortium().document())
                 .genesis(context.lane(context.victim().card()))
                 .asset();
         TransactionBody body = TransactionBody.of(

@@ -5,16 +5,18 @@ import health.countersign.consortium.keys.OnlinePrivateKeys;
 import health.countersign.domain.Batch;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.CardSequenceNumber;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.ContentReference;
 import health.countersign.domain.EndorsedChange;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.domain.Nonce;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Section;
@@ -30,6 +32,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,15 +45,17 @@ public final class MessageForger {
     private static final int HALF_HASH = 16;
 
     private final ConsortiumClients clients;
+    private final Epoch epoch;
     private final ConsortiumDocument document;
     private final LaneTransactionBuilder transactions;
     private final InstantSource clock;
     private final Map<OrganizationId, OnlinePrivateKeys> keys = new HashMap<>();
 
     /** Loads the keys of all members, because any of them may act dishonestly. */
-    public MessageForger(ConsortiumClients clients, InstantSource clock) throws IOException {
+    public MessageForger(ConsortiumClients clients, Epoch epoch, InstantSource clock) throws IOException {
         this.clients = clients;
-        this.document = clients.consortium().document();
+        this.epoch = epoch;
+        this.document = epoch.document();
         this.transactions = new LaneTransactionBuilder(document);
         this.clock = clock;
         for (var organization : document.organizations()) {
@@ -81,7 +86,7 @@ public final class MessageForger {
                 card,
                 Section.MEDICAL,
                 author,
-                Parties.ALL,
+                template.parties(),
                 List.of(new Touch(
                         new TouchKey(Bytes.random(HASH).digest().hex().substring(0, HASH)), Optional.empty())),
                 List.of(requires),
@@ -121,7 +126,19 @@ public final class MessageForger {
         String laneId = clients.consortium().lanes().get(lane);
         return clients.ledger().head(laneId).map(head -> {
             Transaction last = head.orElseThrow();
-            Batch batch = new Batch(document.version(), lane, seq(last) + 1, last.id(), 1, changes, List.of());
+            // The numbers must be present. Their values are checked last, after the flaw that each attack tests.
+            List<CardSequenceNumber> numbers = Collections.nCopies(
+                    epoch.allows(ProtocolFeature.NUMBERS) ? changes.size() : 0, CardSequenceNumber.FIRST);
+            Batch batch = new Batch(
+                    document.version(),
+                    lane,
+                    seq(last) + 1,
+                    last.id(),
+                    1,
+                    changes,
+                    List.of(),
+                    numbers,
+                    Optional.empty());
             return transactions.draft(laneId, batch);
         });
     }

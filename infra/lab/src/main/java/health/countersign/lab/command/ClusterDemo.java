@@ -11,9 +11,11 @@ import health.countersign.lab.cluster.LocalInfrastructureCluster;
 import health.countersign.lab.demo.DemoRun;
 import health.countersign.lab.demo.DemoSettings;
 import health.countersign.lab.local.ConsortiumConnectionInfo;
+import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalPorts;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /** Runs the demo on a real cluster, with each program in a separate process. */
@@ -71,6 +73,7 @@ final class ClusterDemo {
 
     private boolean runOn(DemoRun run, LocalInfrastructureCluster cluster, Runnable halfWay) throws Exception {
         ProgramPorts ports = LocalPorts.anyFree();
+        Runnable amend = FirstAmendmentSubmitter.ifNew(files, console::note);
         ClusterConsortiumProvisioner consortium = ClusterConsortiumProvisioner.prepare(
                 cluster, files, FoundingTerms.localExample(), ports, step -> console.note("prepared " + step));
         programs.start(consortium.folder(), ports, program -> console.note("started " + program));
@@ -81,6 +84,7 @@ final class ClusterDemo {
                 consortium.folder().consortium(),
                 ProgramAddresses.read(files.addresses()),
                 consortium.operator());
+        console.stalls().during("the organizations to apply the first amendment", Executors.callable(amend));
         boolean passed = run.run(running, halfWay);
         afterwards.accept(running);
         return passed;

@@ -10,6 +10,7 @@ import health.countersign.app.records.FhirFileReader;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.lab.demo.DemoRun;
 import health.countersign.lab.demo.DemoSettings;
+import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalPorts;
@@ -17,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import org.apache.commons.io.FileUtils;
 import org.apache.commons.io.file.PathUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,6 +50,8 @@ import picocli.CommandLine.ParentCommand;
         })
 public final class DemoCommand extends ConsoleCommand {
     private static final String IN_FLIGHT = "32";
+    private static final String INTERRUPTED = "the demo was interrupted";
+    private static final int MAX_DELETE_ATTEMPTS = 5;
 
     @ParentCommand
     private LabRootCommand parent;
@@ -110,7 +115,7 @@ public final class DemoCommand extends ConsoleCommand {
     private int runOnCluster(Console console, DemoSettings settings) throws Exception {
         Path dataDirectory = directory == null ? Path.of(InfrastructureClusterCommand.DEFAULT) : directory;
         LogConfigurator.logTo(new ConsortiumDirectoryLayout(dataDirectory).log(), parent.verbose());
-        ShutdownSignal stop = new ShutdownSignal();
+        ShutdownSignal stop = ShutdownSignal.abortingWith(() -> console.note(INTERRUPTED));
         try {
             ClusterDemo demo = new ClusterDemo(
                     console,
@@ -136,7 +141,13 @@ public final class DemoCommand extends ConsoleCommand {
     private int runLocally(Console console, DemoSettings demo) throws Exception {
         DemoRun run = new DemoRun(console, demo);
         Path dataDirectory = directory == null ? Files.createTempDirectory("countersign-demo-") : directory;
-        ShutdownSignal stop = new ShutdownSignal();
+        // Every component recovers from being killed, so an interrupted demo does not wait for the work in progress.
+        ShutdownSignal stop = ShutdownSignal.abortingWith(() -> {
+            console.note(INTERRUPTED);
+            if (directory == null) {
+                deleteWhileInUse(console, dataDirectory);
+            }
+        });
         try {
             return run(console, run, new ConsortiumDirectoryLayout(dataDirectory), stop);
         } finally {
@@ -144,6 +155,16 @@ public final class DemoCommand extends ConsoleCommand {
                 PathUtils.deleteDirectory(dataDirectory);
             }
             stop.done();
+        }
+    }
+
+    /** Tries several times, because the running components can create and delete files meanwhile. */
+    private static void deleteWhileInUse(Console console, Path dataDirectory) {
+        for (int attempt = 0; attempt < MAX_DELETE_ATTEMPTS && Files.exists(dataDirectory); attempt++) {
+            FileUtils.deleteQuietly(dataDirectory.toFile());
+        }
+        if (Files.exists(dataDirectory)) {
+            console.note("could not delete the temporary directory " + dataDirectory);
         }
     }
 
@@ -155,7 +176,10 @@ public final class DemoCommand extends ConsoleCommand {
                 files, LocalPorts.free(), FoundingTerms.localExample().withLanes(2));
         console.line("running one broker and one ledger node in this JVM;"
                 + " use 'demo --cluster' for real BigchainDB, a Kafka cluster and PostgreSQL");
-        try (LocalConsortium local = LocalConsortiumStarter.start(console, settings)) {
+        Runnable amend = FirstAmendmentSubmitter.ifNew(files, console::note);
+        try (LocalConsortium local = console.stalls()
+                .during("the consortium to start", () -> LocalConsortiumStarter.start(console, settings))) {
+            console.stalls().during("the organizations to apply the first amendment", Executors.callable(amend));
             boolean passed = run.run(local.running(), () -> {});
             keepRunning(console, StartupBanner.lines(local, false), stop);
             return passed ? ExitCode.OK : ExitCode.NO;

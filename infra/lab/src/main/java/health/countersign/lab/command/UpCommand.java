@@ -24,13 +24,11 @@ import health.countersign.lab.samples.SampleProgressFile;
 import health.countersign.lab.start.BrowserLauncher;
 import health.countersign.lab.start.StartPageServer;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -187,7 +185,7 @@ public final class UpCommand extends ConsoleCommand {
             new LocalPostgresServer(files).enable();
         }
         long startNanos = System.nanoTime();
-        Runnable amend = amendmentStep(files, console::status);
+        Runnable amend = FirstAmendmentSubmitter.ifNew(files, console::status);
         LocalGatewayRunner gateways = gateways(files);
         LocalConsortiumSettings settings =
                 new LocalConsortiumSettings(files, ports(), founders).withSmartClients(smart.clients());
@@ -248,7 +246,7 @@ public final class UpCommand extends ConsoleCommand {
     private void runAsProcesses(Console console, FoundingTerms founders, ShutdownSignal stop) throws Exception {
         ConsortiumDirectoryLayout files = cluster == null ? directory.files() : clusterFiles();
         LogConfigurator.logTo(files.log(), parent.verbose());
-        Runnable amend = amendmentStep(files, console::note);
+        Runnable amend = FirstAmendmentSubmitter.ifNew(files, console::note);
         try (MultiProcessLauncher programs = new MultiProcessLauncher(console, files, replicaCounts());
                 LocalGatewayRunner gateways = gateways(files)) {
             if (cluster == null) {
@@ -273,24 +271,6 @@ public final class UpCommand extends ConsoleCommand {
         if (samples) {
             new SampleLoader(console, addresses.services(), gateways.apis()).load(files);
         }
-    }
-
-    /**
-     * Returns an action that enables the newer protocol features in a new consortium, by amending the consortium
-     * document. For an existing consortium the action does nothing, because the amendment would prevent a downgrade to
-     * an earlier release.
-     *
-     * <p>Call this method before the startup creates the consortium file, because a consortium counts as new only while
-     * that file does not exist.
-     */
-    private static Runnable amendmentStep(ConsortiumDirectoryLayout files, Consumer<String> report) {
-        if (Files.exists(files.consortium())) {
-            return () -> {};
-        }
-        return () -> {
-            FirstAmendmentSubmitter.apply(files);
-            report.accept("applied the first amendment (update of the consortium's configuration)");
-        };
     }
 
     /**

@@ -10,6 +10,7 @@ import health.countersign.client.Subscription;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.json.JsonLimits;
@@ -87,18 +88,26 @@ public final class DemoClientSession implements AutoCloseable {
     public ConsortiumDocument listenAsAuthors() {
         ScenarioRoleSelector founders =
                 new ScenarioRoleSelector(clients.consortium().document());
+        ConsortiumDocument document = currentEpoch().document();
+        founders.medical().stream().filter(document.partners()::containsKey).forEach(this::listen);
+        return document;
+    }
+
+    /** Returns the consortium's latest epoch, as the author of the demo's medical entries knows it. */
+    Epoch currentEpoch() {
+        OrganizationId author = new ScenarioRoleSelector(clients.consortium().document()).author();
         Response response = clients.retrying()
-                .send(() -> members.of(founders.author()).get("/v1/consortium/amendments"))
+                .send(() -> members.of(author).get("/v1/consortium/amendments"))
                 .await();
         List<Amendment> amendments = response.isSuccess()
                 ? StrictObjectReader.of(StrictJson.read(response.body().getBytes(), AMENDMENT_LIMITS))
                         .list("amendments", Amendment::of)
                 : List.of();
-        ConsortiumDocument document = amendments.isEmpty()
-                ? founders.document()
-                : amendments.get(amendments.size() - 1).document();
-        founders.medical().stream().filter(document.partners()::containsKey).forEach(this::listen);
-        return document;
+        Epoch epoch = Epoch.first(clients.consortium());
+        for (Amendment amendment : amendments) {
+            epoch = epoch.next(amendment);
+        }
+        return epoch;
     }
 
     public ConsortiumClients clients() {

@@ -2,6 +2,7 @@ package health.countersign.lab.demo;
 
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ProgressReporter;
+import health.countersign.app.console.StallMonitor;
 import health.countersign.app.records.FhirFileContents;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.submit.FhirBulkImporter;
@@ -19,6 +20,7 @@ import health.countersign.lab.local.ConsortiumConnectionInfo;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.operations.WallClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class DemoRun {
         this.records = DemoBundleLoader.read(settings.input());
         records.failures().forEach(failure -> console.note("cannot read input: " + failure.text()));
         records.ignored().forEach(part -> console.note("skipped input: " + part));
+        records.notes().forEach(console::note);
     }
 
     /**
@@ -63,23 +66,27 @@ public final class DemoRun {
                         entries.stream().filter(SourceEntry::isPatient).count()));
         try (DemoClientSession session = new DemoClientSession(consortium.files())) {
             ConsortiumClients clients = session.clients();
-            LedgerReport before = clients.audit().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            LedgerReport before = await("the ledger node to return the lanes", clients.audit());
             long start = System.nanoTime();
             FhirBulkImporter.Result submitted = submit(clients, entries, atMidpoint);
-            double seconds = (System.nanoTime() - start) / 1e9;
-            List<String> faults = faults(consortium, clients, submitted);
+            Duration importTime = Duration.ofNanos(System.nanoTime() - start);
+            List<String> faults = faults(consortium, clients, submitted, importTime);
             EventLog log = EventLog.open(clients.vertx(), consortium.kafka(), new SimpleMeterRegistry());
             AttackRunner attacks = new AttackRunner();
-            AttackRunner.Report attackReport = runAttacks(clients, roles, log, attacks);
+            AttackRunner.Report attackReport = runAttacks(session, roles, log, attacks);
             log.close().await();
-            List<Integer> dead =
-                    new LaneLivenessCheck(clients, roles).findDeadLanes().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            List<Integer> dead = await(
+                    "the validator to commit a change on each lane",
+                    new LaneLivenessCheck(clients, roles).findDeadLanes());
             dead.forEach(lane -> faults.add("lane %d did not commit any change after the attacks".formatted(lane)));
             console.line("verifying every lane in a new process, using only the ledger and the consortium file");
-            LedgerReport verified = LedgerVerificationProcess.run(consortium.files(), consortium.addresses());
+            LedgerReport verified = console.stalls()
+                    .during(
+                            "the verification process to read the ledger",
+                            () -> LedgerVerificationProcess.run(consortium.files(), consortium.addresses()));
             DemoReport report = new DemoReport(
                     ImportedEntryCounts.of(entries.size(), submitted),
-                    DemoReport.Load.of(submitted, seconds),
+                    DemoReport.Load.of(submitted, importTime.toNanos() / 1e9),
                     attackReport,
                     attacks.flawedChange(),
                     before,
@@ -101,24 +108,37 @@ public final class DemoRun {
      * </ul>
      */
     private List<String> faults(
-            ConsortiumConnectionInfo consortium, ConsortiumClients clients, FhirBulkImporter.Result submitted) {
+            ConsortiumConnectionInfo consortium,
+            ConsortiumClients clients,
+            FhirBulkImporter.Result submitted,
+            Duration importTime)
+            throws Exception {
         List<OrganizationId> organizations =
                 List.copyOf(consortium.addresses().services().keySet());
-        List<String> faults = new ArrayList<>(new OutcomeCrossCheck(clients, organizations)
-                .differences(submitted.results())
-                .await());
+        new CatchUpWaiter(clients, console.stalls()).await(organizations, TIMEOUT.plus(importTime));
+        OutcomeCrossCheck check = new OutcomeCrossCheck(clients, organizations);
+        List<String> faults = new ArrayList<>(console.stalls()
+                .during(
+                        "the organizations to report the status of each change",
+                        () -> check.differences(submitted.results()).await()));
         records.failures().forEach(failure -> faults.add("cannot read input: " + failure.text()));
         return faults;
+    }
+
+    private <T> T await(String goal, Future<T> result) throws Exception {
+        return console.stalls().during(goal, () -> result.await(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
 
     private FhirBulkImporter.Result submit(ConsortiumClients clients, List<SourceEntry> entries, Runnable atMidpoint) {
         int total = entries.size();
         try (ProgressReporter progress = new MidpointTrigger(console.progress("entries", total), total, atMidpoint)) {
-            return newImport(clients, settings.inFlight(), progress).run(entries);
+            return newImport(clients, settings.inFlight(), progress, console.stalls())
+                    .run(entries);
         }
     }
 
-    static FhirBulkImporter newImport(ConsortiumClients clients, int concurrency, ProgressReporter progress) {
+    static FhirBulkImporter newImport(
+            ConsortiumClients clients, int concurrency, ProgressReporter progress, StallMonitor stalls) {
         ScenarioRoleSelector roles =
                 new ScenarioRoleSelector(clients.consortium().document());
         Function<Section, OrganizationId> authors = section -> switch (section) {
@@ -130,21 +150,29 @@ public final class DemoRun {
                 clients.vertx(),
                 clients.members()::of,
                 new FhirBulkImporter.Settings(authors, "?reason=demo", TIMEOUT, concurrency),
-                progress);
+                progress,
+                stalls);
     }
 
     private AttackRunner.Report runAttacks(
-            ConsortiumClients clients, ScenarioRoleSelector roles, EventLog log, AttackRunner attacks)
+            DemoClientSession session, ScenarioRoleSelector roles, EventLog log, AttackRunner attacks)
             throws Exception {
+        ConsortiumClients clients = session.clients();
         console.line("running attacks through HTTP, Kafka topics and the ledger API:");
-        TopicObserver observer = TopicObserver.watch(
-                        log, clients.consortium().document().lanes())
-                .await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        TopicObserver observer = await(
+                "Kafka to return the topics",
+                TopicObserver.watch(log, clients.consortium().document().lanes()));
         try {
-            TargetCard victim = TargetCard.create(clients, roles).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            TargetCard victim =
+                    await(roles.author() + " to commit the card for the attacks", TargetCard.create(clients, roles));
             AttackToolkit context = new AttackToolkit(
-                    clients, roles, log, new MessageForger(clients, WallClock.system()), observer, victim);
-            return attacks.run(context, (attack, result) -> {
+                    clients,
+                    roles,
+                    log,
+                    new MessageForger(clients, session.currentEpoch(), WallClock.system()),
+                    observer,
+                    victim);
+            return attacks.run(context, console.stalls(), (attack, result) -> {
                 console.line("  %-11s %s".formatted(result.blocked() ? "blocked" : "NOT BLOCKED", attack.name()));
                 console.line("              tried:    " + attack.description());
                 if (!result.blocked()) {

@@ -5,7 +5,9 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Checks the outcomes reported by the event stream against the organizations' REST APIs. */
@@ -25,8 +27,10 @@ final class OutcomeCrossCheck {
      * mismatch. Each change is looked up at just one organization. The lookups are spread over all organizations.
      */
     Future<List<String>> differences(List<EntryResult> results) {
-        ConcurrentLinkedQueue<EntryResult> waiting = new ConcurrentLinkedQueue<>(
-                results.stream().filter(result -> !result.change().isEmpty()).toList());
+        Set<String> seen = new HashSet<>();
+        ConcurrentLinkedQueue<EntryResult> waiting = new ConcurrentLinkedQueue<>(results.stream()
+                .filter(result -> !result.change().isEmpty() && seen.add(result.change() + " " + result.isOnCard()))
+                .toList());
         List<String> differences = java.util.Collections.synchronizedList(new ArrayList<>());
         List<Future<Void>> workers = new ArrayList<>();
         for (int worker = 0; worker < CONCURRENCY; worker++) {

@@ -24,11 +24,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -49,6 +51,24 @@ public final class FirstAmendmentSubmitter {
         this.vertx = vertx;
         this.members = members;
         this.retrying = new RetryingSender(vertx, TIMEOUT.toNanos());
+    }
+
+    /**
+     * Returns an action that enables the newer protocol features in a new consortium, by amending the consortium
+     * document. For an existing consortium the action does nothing, because the amendment would prevent a downgrade to
+     * an earlier release.
+     *
+     * <p>Call this method before the startup creates the consortium file, because a consortium counts as new only while
+     * that file does not exist.
+     */
+    public static Runnable ifNew(ConsortiumDirectoryLayout files, Consumer<String> report) {
+        if (Files.exists(files.consortium())) {
+            return () -> {};
+        }
+        return () -> {
+            apply(files);
+            report.accept("applied the first amendment (update of the consortium's configuration)");
+        };
     }
 
     /**

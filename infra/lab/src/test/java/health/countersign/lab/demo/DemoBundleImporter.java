@@ -19,7 +19,8 @@ public final class DemoBundleImporter {
     /** Imports the bundle and returns the entries that were not committed. */
     public static List<String> importBundle(ConsortiumClients clients, byte[] bundle) throws IOException {
         PrintWriter discard = new PrintWriter(Writer.nullWriter());
-        return DemoRun.newImport(clients, CONCURRENCY, new Console(discard, discard, false).progress("entries", 0))
+        Console console = new Console(discard, discard, false);
+        return DemoRun.newImport(clients, CONCURRENCY, console.progress("entries", 0), console.stalls())
                 .run(FhirFileReader.readFile("patient.json", new ByteArrayInputStream(bundle)))
                 .results()
                 .stream()
