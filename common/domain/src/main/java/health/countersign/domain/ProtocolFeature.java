@@ -34,7 +34,8 @@ public enum ProtocolFeature {
     HANDOVER,
     /**
      * Raises the size to which a compressed change may expand, so that a claim for a long stay fits into one change
-     * with all of its {@link Citation}s, and so does any other very large resource. Has no effect without {@link #COMPRESSION}.
+     * with all of its {@link Citation}s, and so does any other very large resource. Has no effect without
+     * {@link #COMPRESSION}.
      */
     LARGE_CLAIMS,
     /**

@@ -328,8 +328,8 @@ record FhirWriteApi(
 
     /**
      * Sends the response to a write, and then deletes the request's idempotency keys, so that a later identical request
-     * is treated as new. If the client has disconnected or timed out, the keys are kept instead, because the client's retry must not
-     * write the data a second time.
+     * is treated as new. If the client has disconnected or timed out, the keys are kept instead, because the
+     * client's retry must not write the data a second time.
      */
     private Future<Void> send(RoutingContext context, WriteResult result, ApiResponse response) {
         boolean disconnected = context.response().closed() || context.response().ended();

@@ -75,10 +75,7 @@ public final class DemoRun {
             AttackRunner attacks = new AttackRunner();
             AttackRunner.Report attackReport = runAttacks(session, roles, log, attacks);
             log.close().await();
-            List<Integer> dead = await(
-                    "the validator to commit a change on each lane",
-                    new LaneLivenessCheck(clients, roles).findDeadLanes());
-            dead.forEach(lane -> faults.add("lane %d did not commit any change after the attacks".formatted(lane)));
+            faults.addAll(checkLanesAfterAttacks(clients, roles));
             console.line("verifying every lane in a new process, using only the ledger and the consortium file");
             LedgerReport verified = console.stalls()
                     .during(
@@ -123,6 +120,15 @@ public final class DemoRun {
                         () -> check.differences(submitted.results()).await()));
         records.failures().forEach(failure -> faults.add("cannot read input: " + failure.text()));
         return faults;
+    }
+
+    /** Returns a message for each lane that no longer commits changes. */
+    private List<String> checkLanesAfterAttacks(ConsortiumClients clients, ScenarioRoleSelector roles)
+            throws Exception {
+        Future<List<Integer>> dead = new LaneLivenessCheck(clients, roles).findDeadLanes();
+        return await("the validator to commit a change on each lane", dead).stream()
+                .map("lane %d did not commit any change after the attacks"::formatted)
+                .toList();
     }
 
     private <T> T await(String goal, Future<T> result) throws Exception {
