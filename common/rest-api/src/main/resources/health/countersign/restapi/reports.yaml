@@ -46,6 +46,10 @@ Report:
           organization: {$ref: "#/components/schemas/OrganizationId"}
           reasons: {type: array, items: {$ref: "#/components/schemas/Finding"}}
           at: {$ref: "#/components/schemas/StepAt"}
+    parties:
+      description: The organizations that receive the change. Releases before 0.5.0 do not report them.
+      type: array
+      items: {$ref: "#/components/schemas/OrganizationId"}
     awaiting: {$ref: "#/components/schemas/Awaiting"}
     away:
       description: |

@@ -164,6 +164,8 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
         ObjectNode body = head(stored.change(), header, stored.state());
         putTime(body, stored.appended());
         putResponses(body, validResponses(session, stored.change(), header));
+        ArrayNode parties = body.putArray("parties");
+        self.epoch().members(header.parties()).forEach(id -> parties.add(id.value()));
         ArrayNode awaiting = body.putArray("awaiting");
         awaited(session, stored).forEach(id -> awaiting.add(id.value()));
         if (isWithdrawn(session, stored)) {

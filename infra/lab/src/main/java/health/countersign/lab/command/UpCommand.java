@@ -246,6 +246,7 @@ public final class UpCommand extends ConsoleCommand {
     private void runAsProcesses(Console console, FoundingTerms founders, ShutdownSignal stop) throws Exception {
         ConsortiumDirectoryLayout files = cluster == null ? directory.files() : clusterFiles();
         LogConfigurator.logTo(files.log(), parent.verbose());
+        long startNanos = System.nanoTime();
         Runnable amend = FirstAmendmentSubmitter.ifNew(files, console::note);
         try (MultiProcessLauncher programs = new MultiProcessLauncher(console, files, replicaCounts());
                 LocalGatewayRunner gateways = gateways(files)) {
@@ -258,6 +259,7 @@ public final class UpCommand extends ConsoleCommand {
             gateways.start(withGateway);
             ProgramAddresses addresses = ProgramAddresses.read(files.addresses());
             loadSamples(console, files, addresses, gateways);
+            console.line(LocalConsortiumStarter.upLine(startNanos, files));
             programs.lines().forEach(console::line);
             StartupBanner.lines(files, addresses).forEach(console::line);
             gateways.lines().forEach(console::line);

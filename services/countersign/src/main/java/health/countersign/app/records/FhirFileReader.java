@@ -173,6 +173,10 @@ public final class FhirFileReader {
         byte[] json = isXml(text) ? XmlToJsonConverter.toJson(new String(text, StandardCharsets.UTF_8)) : text;
         List<SourceDocument> found = new ArrayList<>();
         FhirJsonFileParser parser = parser(name, json, found);
+        if (parser.isEmptyNdjson()) {
+            ignored.add(name + ": the file has no resources");
+            return;
+        }
         parser.parse();
         notes.addAll(parser.notes());
         if (parser.hasSkippedExportMetadata()) {

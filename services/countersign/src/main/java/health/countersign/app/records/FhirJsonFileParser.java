@@ -101,8 +101,14 @@ final class FhirJsonFileParser {
      */
     int parseLines(int firstPosition) {
         position = firstPosition;
+        int entriesBefore = entries.size();
+        int failuresBefore = failures.size();
         for (int from = end(0, true); from < text.length; from = end(end(from, false), true)) {
             parseDocuments(from, end(from, false));
+        }
+        if (skippedExportMetadata && entries.size() == entriesBefore) {
+            // The last event of a log is incomplete if the export client was interrupted.
+            failures.subList(failuresBefore, failures.size()).clear();
         }
         return position;
     }
@@ -121,6 +127,11 @@ final class FhirJsonFileParser {
             previousComplete = complete;
         }
         return false;
+    }
+
+    /** Returns whether the text is NDJSON without any lines, as a bulk export writes for a type without resources. */
+    boolean isEmptyNdjson() {
+        return hasNdjsonName() && end(0, true) == text.length;
     }
 
     private boolean hasNdjsonName() {

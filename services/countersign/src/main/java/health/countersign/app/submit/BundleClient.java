@@ -15,12 +15,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -197,20 +199,66 @@ public final class BundleClient {
 
     /** Waits until the given organization reports the change as final, and returns the id of the change's card. */
     Future<String> awaitCard(OrganizationId organization, String change) {
+        return awaitFinal(organization, change, () -> Future.succeededFuture(false))
+                .compose(reply -> reply.isSuccess()
+                        ? Future.succeededFuture(reply.json().getString("card"))
+                        : Future.failedFuture(reply.problem().toString()));
+    }
+
+    /**
+     * Waits until an organization reports another organization's change as final, unless it never will. It will not if
+     * the patient has excluded it, for example. Its service then refuses the patient's entries with the real reason.
+     */
+    Future<Void> awaitReceipt(OrganizationId organization, OrganizationId author, String change) {
+        AtomicBoolean hidden = new AtomicBoolean();
+        Supplier<Future<Boolean>> check = () -> services.apply(author)
+                .get(PROPOSALS + change)
+                .map(status -> status.isSuccess() && !isOnItsWay(status.json(), organization))
+                .otherwise(false)
+                .onSuccess(hidden::set);
+        return awaitFinal(organization, change, check)
+                .compose(reply -> reply.isSuccess() || (reply.status() == 404 && hidden.get())
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(reply.problem().toString()));
+    }
+
+    /** Returns whether an organization is a party of a change, and has not yet shown that it has received it. */
+    private static boolean isOnItsWay(JsonObject status, OrganizationId organization) {
+        JsonArray parties = status.getJsonArray("parties"); // releases before 0.5.0 do not report the parties
+        return (parties == null || parties.contains(organization.value()))
+                && status.getJsonArray("approvals", new JsonArray()).stream()
+                        .noneMatch(approval ->
+                                organization.value().equals(((JsonObject) approval).getString("organization")));
+    }
+
+    /**
+     * Polls the status of a change.
+     *
+     * @param isHidden is asked after a 404. If it returns true, the next 404 is final. That one is needed because the
+     *     change can arrive between the two requests.
+     */
+    private Future<Response> awaitFinal(
+            OrganizationId organization, String change, Supplier<Future<Boolean>> isHidden) {
         Wait wait = stalls.waitFor(organization + " to receive change " + change);
-        Supplier<Future<Response>> request = () -> explainFailure(
+        Supplier<Future<Response>> poll = () -> explainFailure(
                         wait, services.apply(organization).get(PROPOSALS + change, Duration.ofSeconds(WAIT_SECONDS)))
                 .onSuccess(reply -> {
                     if (reply.isSuccess()) {
                         wait.explain(DelayExplainer.ofChange(reply.json()));
                     }
                 });
-        return retry.task(request, reply -> isFinal(reply) ? 0 : Long.MAX_VALUE)
+        AtomicBoolean hidden = new AtomicBoolean();
+        Supplier<Future<Response>> request = () -> poll.get()
+                .compose(reply -> reply.status() != 404
+                        ? Future.succeededFuture(reply)
+                        : isHidden.get()
+                                .onSuccess(hidden::set)
+                                .compose(never -> never ? poll.get() : Future.succeededFuture(reply)));
+        return retry.task(
+                        request,
+                        reply -> isFinal(reply) || (reply.status() == 404 && hidden.get()) ? 0 : Long.MAX_VALUE)
                 .get()
-                .andThen(done -> wait.close())
-                .compose(reply -> reply.isSuccess()
-                        ? Future.succeededFuture(reply.json().getString("card"))
-                        : Future.failedFuture(reply.problem().toString()));
+                .andThen(done -> wait.close());
     }
 
     private static boolean isFinal(Response status) {

@@ -22,6 +22,7 @@ final class ImportRetry {
     private final Duration timeout;
     private final LongSupplier nanoTime;
     private final LongFunction<Future<?>> timer;
+    private boolean started;
     private long progressAt;
 
     /**
@@ -33,17 +34,20 @@ final class ImportRetry {
         this.timeout = timeout;
         this.nanoTime = nanoTime;
         this.timer = timer;
-        this.progressAt = nanoTime.getAsLong();
     }
 
     /**
      * Returns a task that sends a request until nothing remains to be done. After a timeout, the task returns the last
-     * response or failure. The timeout starts now, so it includes the time for which the task is queued.
+     * response or failure. A task that starts after the timeout still sends its request.
      *
      * @param remaining returns how much work a response leaves, such as the number of undecided entries. A new minimum
      *     counts as progress. Use {@link Long#MAX_VALUE} if the response shows no progress.
      */
     Supplier<Future<Response>> task(Supplier<Future<Response>> request, ToLongFunction<Response> remaining) {
+        if (!started) {
+            started = true;
+            progressAt = nanoTime.getAsLong();
+        }
         return new Attempts(request, remaining)::next;
     }
 
@@ -51,7 +55,6 @@ final class ImportRetry {
     private final class Attempts {
         private final Supplier<Future<Response>> request;
         private final ToLongFunction<Response> remaining;
-        private final long createdAt = nanoTime.getAsLong();
         private long leastRemaining = Long.MAX_VALUE;
         private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
@@ -72,7 +75,7 @@ final class ImportRetry {
                 }
                 boolean first = leastRemaining == Long.MAX_VALUE && left < Long.MAX_VALUE;
                 leastRemaining = Math.min(leastRemaining, left);
-                Duration idle = Duration.ofNanos(Math.min(now - progressAt, now - createdAt));
+                Duration idle = Duration.ofNanos(now - progressAt);
                 if (left == 0 || (idle.compareTo(timeout) >= 0 && !first)) {
                     return sent;
                 }

@@ -260,9 +260,9 @@ final class RelatedPatientsSubmitter {
      * yet.
      */
     private Future<Void> awaitOthersChanges(OrganizationId author) {
-        List<Future<String>> lookups = changes.entrySet().stream()
+        List<Future<Void>> lookups = changes.entrySet().stream()
                 .filter(change -> !change.getValue().equals(author) && awaited.add(author + " " + change.getKey()))
-                .map(change -> client.awaitCard(author, change.getKey()))
+                .map(change -> client.awaitReceipt(author, change.getValue(), change.getKey()))
                 .toList();
         return Future.join(lookups).mapEmpty();
     }

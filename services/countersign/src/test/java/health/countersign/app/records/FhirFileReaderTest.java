@@ -208,7 +208,8 @@ class FhirFileReaderTest {
     @ValueSource(ints = {1, 20_000})
     void skipsTheLogAndTheManifestOfABulkExport(int events) throws IOException {
         String event = "{\"exportId\":\"7\",\"eventId\":\"download_complete\",\"eventDetail\":{\"fileSize\":9}}\n";
-        Files.writeString(folder.resolve("log.ndjson"), event.repeat(events));
+        Files.writeString(folder.resolve("log.ndjson"), event.repeat(events) + event.substring(0, 20));
+        Files.writeString(folder.resolve("Device.ndjson"), "");
         Files.writeString(folder.resolve("manifest.json"), "{\"transactionTime\":\"2026\",\n\"output\":[]}");
         Files.writeString(folder.resolve("Patient.ndjson"), PATIENT);
 
@@ -216,7 +217,9 @@ class FhirFileReaderTest {
 
         assertThat(names(records)).containsExactly("Patient/p");
         assertThat(records.failures()).isEmpty();
-        assertThat(records.ignored()).map(line -> line.split(":", 2)[0]).containsExactly("log.ndjson", "manifest.json");
+        assertThat(records.ignored())
+                .map(line -> line.split(":", 2)[0])
+                .containsExactly("Device.ndjson", "log.ndjson", "manifest.json");
     }
 
     @Test

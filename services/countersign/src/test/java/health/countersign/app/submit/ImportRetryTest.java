@@ -54,6 +54,18 @@ class ImportRetryTest {
                 .isZero();
     }
 
+    @Test
+    void laterRequestsDoNotWaitForTheTimeoutAgain() {
+        givesUpAfterTheTimeoutAndBacksOffUntilThen();
+        delays.clear();
+
+        assertThat(retry.task(() -> Future.failedFuture("refused"), Response::status)
+                        .get()
+                        .failed())
+                .isTrue();
+        assertThat(delays).isEmpty();
+    }
+
     private Response send(IntUnaryOperator undecidedAtAttempt, Duration latency) {
         AtomicInteger attempts = new AtomicInteger();
         Supplier<Future<Response>> request = () -> {
