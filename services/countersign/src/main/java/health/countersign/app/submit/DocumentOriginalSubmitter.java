@@ -41,8 +41,9 @@ record DocumentOriginalSubmitter(
             return NOT_STORED + "The import was stopped. Run the command again.";
         }
         List<EntryOutcome> stored = found.stream().map(Optional::orElseThrow).toList();
+        OutageDetector.Attempt attempt = outages.startAttempt();
         AsyncResult<Response> result = client.call(() -> post(source.document(), stored));
-        outages.recordAttempt(result.failed() || BundleClient.isServiceFailure(result.result()));
+        outages.recordAttempt(attempt, result.failed() || BundleClient.isServiceFailure(result.result()));
         return result.failed() ? NOT_STORED + result.cause().getMessage() : describe(result.result());
     }
 

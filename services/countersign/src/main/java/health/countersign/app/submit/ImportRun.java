@@ -91,6 +91,7 @@ public final class ImportRun {
         Digest digest = part.digest();
         Checkpoint checkpoint = log.map(found -> found.findConfirmed(digest)).orElseGet(Checkpoint::empty);
         List<SourceResourceHistory> remaining = checkpoint.remaining(part);
+        OutageDetector.Attempt attempt = outages.startAttempt();
         AsyncResult<PartOutcome> result = client.call(() -> new RelatedPatientsSubmitter(
                         client,
                         remaining,
@@ -102,7 +103,7 @@ public final class ImportRun {
         }
         PartOutcome outcome = result.result();
         outcome.entries().forEach((entry, each) -> report.recordSent(part.numberOf(entry), each));
-        outages.recordAttempt(outcome.serviceFailed());
+        outages.recordAttempt(attempt, outcome.serviceFailed());
         checkpoint.add(part, outcome, input.documents().count() > 0);
         if (!checkpoint.isEmpty()) {
             log.ifPresent(checkpoints -> checkpoints.append(digest, checkpoint));
