@@ -67,7 +67,7 @@ final class PeerCitationService {
                 .map(responses);
     }
 
-    /** Returns the first successful response to a search for visits. Fails with the last cause if there is none. */
+    /** Returns the first successful response to a search for visits, or the last error if all requests fail. */
     Future<List<BillableVisit>> visits(MedicalReaderList readers, BillableVisitQuery query, Options options) {
         AtomicReference<Future<List<BillableVisit>>> last = new AtomicReference<>(Future.failedFuture(NO_VISIT_READER));
         return failOver(

@@ -197,8 +197,8 @@ public record EntryTable(SqlSession session) {
     }
 
     /**
-     * Works like {@link #proposed(CardId, boolean)} for one type. An organization that is behind can have a whole
-     * record in undecided proposals, so code that runs for every change must not read all of them.
+     * Works like {@link #proposed(CardId, boolean)} for one type. If an organization lags, all entries of a patient
+     * can be in undecided proposals, so code that runs for every change must not read all of them.
      */
     public List<EntryVersion> proposed(CardId card, String type, boolean includeSubmitted) {
         return session.list(
