@@ -1,12 +1,12 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.fhir.value.ConfidentialityCodes;
-import health.countersign.gateway.hl7v2.map.ListedEntryStatus;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate;
+import health.countersign.gateway.write.ListedEntryStatus;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

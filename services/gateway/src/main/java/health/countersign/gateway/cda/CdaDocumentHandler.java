@@ -1,6 +1,6 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,11 +9,12 @@ import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.ParseResult;
-import health.countersign.gateway.hl7v2.map.PatientResourceUpdates;
 import health.countersign.gateway.journal.DeliveryMode;
 import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
 import health.countersign.gateway.journal.UndeliveredReason;
+import health.countersign.gateway.write.PatientResourceUpdates;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -102,7 +103,14 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
         report.set("warnings", FhirServer.JSON.valueToTree(translation.warnings()));
         return acknowledged(
                 new ParsedIncomingMessage(
-                        sent, TYPE, numbers, patients, Optional.empty(), translation.warningsWithLeftOut()),
+                        sent,
+                        TYPE,
+                        numbers,
+                        patients,
+                        Optional.empty(),
+                        translation.warningsWithLeftOut().stream()
+                                .map(MessageWarning::routine)
+                                .toList()),
                 report);
     }
 

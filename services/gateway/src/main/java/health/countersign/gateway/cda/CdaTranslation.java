@@ -1,10 +1,9 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.gateway.hl7v2.map.ConfidentialityMapper;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +64,7 @@ record CdaTranslation(
                 .highest(Stream.concat(
                         Stream.of(root, root.first("component/structuredBody"), root.first("component/nonXMLBody")),
                         body.sections().stream()))
-                .ifPresent(label -> ConfidentialityMapper.label(document, label));
+                .ifPresent(document::label);
         List<List<ResourceUpdate>> groups = body.updates(updates);
         Stream.of(patient.create(), content, visit.map(ResourceUpdate::create).orElseGet(() -> object()))
                 .forEach(resource -> unmapped.addResource(root, "the header and the sections", resource));

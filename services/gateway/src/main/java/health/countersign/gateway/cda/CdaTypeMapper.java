@@ -1,11 +1,11 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.gateway.hl7v2.map.TimestampMapper;
+import health.countersign.gateway.write.TimestampMapper;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;

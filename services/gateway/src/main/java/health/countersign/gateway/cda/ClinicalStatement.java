@@ -1,6 +1,6 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;

@@ -1,6 +1,6 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.concept;
+import static health.countersign.gateway.write.FhirJsonBuilder.concept;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;

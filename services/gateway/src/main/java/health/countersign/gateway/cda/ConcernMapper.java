@@ -1,10 +1,10 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.concept;
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+import static health.countersign.gateway.write.FhirJsonBuilder.concept;
+import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.gateway.hl7v2.map.ListedEntryStatus;
+import health.countersign.gateway.write.ListedEntryStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

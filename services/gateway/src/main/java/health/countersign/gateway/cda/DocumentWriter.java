@@ -6,14 +6,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
-import health.countersign.gateway.hl7v2.EntryOwnership;
-import health.countersign.gateway.hl7v2.PatientDataWriter;
-import health.countersign.gateway.hl7v2.PatientMatch;
-import health.countersign.gateway.hl7v2.UpdateBundleBuilder;
-import health.countersign.gateway.hl7v2.map.ListedEntryStatus;
-import health.countersign.gateway.hl7v2.map.PatientResourceUpdates;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate;
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.gateway.journal.MessageWarning;
+import health.countersign.gateway.write.EntryOwnership;
+import health.countersign.gateway.write.ListedEntryStatus;
+import health.countersign.gateway.write.PatientDataWriter;
+import health.countersign.gateway.write.PatientMatch;
+import health.countersign.gateway.write.PatientResourceUpdates;
+import health.countersign.gateway.write.ResourceUpdate;
+import health.countersign.gateway.write.UpdateBundleBuilder;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -245,13 +246,13 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
         return done;
     }
 
-    private static List<String> warning(String action, String reason, Stream<String> paths) {
+    private static List<MessageWarning> warning(String action, String reason, Stream<String> paths) {
         List<String> all = paths.toList();
         String listed = all.stream().limit(MAX_PATHS_IN_WARNING).collect(Collectors.joining(", "));
         return all.isEmpty()
                 ? List.of()
-                : List.of("Stored entries were not %s, because %s (%d in total): %s"
-                        .formatted(action, reason, all.size(), listed));
+                : List.of(MessageWarning.attention("Stored entries were not %s, because %s (%d in total): %s"
+                        .formatted(action, reason, all.size(), listed)));
     }
 
     private PatientDataWriter writer(List<ResourceUpdate> entries) {

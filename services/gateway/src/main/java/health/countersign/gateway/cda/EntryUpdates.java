@@ -1,15 +1,14 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.concept;
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+import static health.countersign.gateway.write.FhirJsonBuilder.concept;
+import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhir.value.OriginalLinks;
-import health.countersign.gateway.hl7v2.EntryOwnership;
-import health.countersign.gateway.hl7v2.map.ConfidentialityMapper;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate;
+import health.countersign.gateway.write.EntryOwnership;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +87,7 @@ final class EntryUpdates {
                 stored.retain("id", "meta").setAll(content.deepCopy());
             }
         });
-        ConfidentialityCodes.ofResource(resource).ifPresent(label -> ConfidentialityMapper.label(update, label));
+        ConfidentialityCodes.ofResource(resource).ifPresent(update::label);
         return update;
     }
 

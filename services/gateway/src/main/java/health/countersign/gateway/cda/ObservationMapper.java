@@ -1,7 +1,7 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.concept;
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+import static health.countersign.gateway.write.FhirJsonBuilder.concept;
+import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

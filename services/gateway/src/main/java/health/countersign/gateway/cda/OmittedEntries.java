@@ -2,7 +2,7 @@ package health.countersign.gateway.cda;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.gateway.hl7v2.EntryOwnership;
+import health.countersign.gateway.write.EntryOwnership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

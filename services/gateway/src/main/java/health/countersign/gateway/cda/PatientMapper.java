@@ -1,14 +1,14 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.concept;
-import static health.countersign.gateway.hl7v2.map.FhirJsonBuilder.object;
+import static health.countersign.gateway.write.FhirJsonBuilder.concept;
+import static health.countersign.gateway.write.FhirJsonBuilder.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.identity.PlaceholderDetector;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Comparator;

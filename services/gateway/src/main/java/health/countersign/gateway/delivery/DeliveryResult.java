@@ -1,6 +1,7 @@
 package health.countersign.gateway.delivery;
 
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.UndeliveredReason;
 import io.vertx.core.Future;
 import java.util.List;
@@ -26,7 +27,7 @@ public record DeliveryResult(
         List<String> entries,
         Set<String> codes,
         boolean blocking,
-        List<String> warnings) {
+        List<MessageWarning> warnings) {
     public DeliveryResult {
         entries = List.copyOf(entries);
         codes = Set.copyOf(codes);
@@ -74,7 +75,7 @@ public record DeliveryResult(
     }
 
     /** Returns a copy of this result with further warnings. */
-    public DeliveryResult withWarnings(List<String> more) {
+    public DeliveryResult withWarnings(List<MessageWarning> more) {
         return new DeliveryResult(
                 state,
                 reason,

@@ -8,7 +8,6 @@ import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.hl7v2.map.Hl7ToFhirTranslation;
-import health.countersign.gateway.hl7v2.map.PatientResourceUpdates;
 import health.countersign.gateway.hl7v2.map.SenderDefaults;
 import health.countersign.gateway.hl7v2.wire.Acknowledgment;
 import health.countersign.gateway.hl7v2.wire.Hl7Batch;
@@ -17,9 +16,13 @@ import health.countersign.gateway.hl7v2.wire.Hl7Message;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
 import health.countersign.gateway.journal.SenderNotice;
 import health.countersign.gateway.journal.UndeliveredReason;
+import health.countersign.gateway.write.OriginalMessage;
+import health.countersign.gateway.write.PatientDataWriter;
+import health.countersign.gateway.write.PatientResourceUpdates;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -186,7 +189,10 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                         numbers,
                         patients,
                         ack.error().map(Hl7Error::describe).map(UndeliveredReason::of),
-                        ack.warnings().stream().map(Hl7Error::describe).toList()),
+                        ack.warnings().stream()
+                                .map(Hl7Error::describe)
+                                .map(MessageWarning::routine)
+                                .toList()),
                 ack);
     }
 

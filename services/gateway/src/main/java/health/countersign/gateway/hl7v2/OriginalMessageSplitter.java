@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import health.countersign.gateway.hl7v2.map.ConfidentialityMapper;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.write.OriginalMessage;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;

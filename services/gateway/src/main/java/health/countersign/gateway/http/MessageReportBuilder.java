@@ -15,7 +15,8 @@ import java.util.List;
  * @param withPatientData whether the reports include the fields that can name a patient or an entry
  */
 record MessageReportBuilder(Journal journal, MemberServiceConnection service, boolean withPatientData) {
-    private static final List<String> PATIENT_DATA = List.of("numbers", "patients", "reason", "entries", "warnings");
+    private static final List<String> PATIENT_DATA =
+            List.of("numbers", "patients", "reason", "entries", "warnings", "attention");
     private static final int MAX_CHANGES = 100;
 
     Future<ObjectNode> of(JournalEntry message) {

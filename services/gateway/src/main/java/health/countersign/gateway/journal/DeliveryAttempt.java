@@ -19,7 +19,7 @@ public record DeliveryAttempt(
         List<String> entries,
         Duration pause,
         boolean blocking,
-        List<String> warnings,
+        List<MessageWarning> warnings,
         Optional<MessageProposals> proposals) {
     public DeliveryAttempt {
         entries = List.copyOf(entries);

@@ -23,7 +23,7 @@ public record ParsedIncomingMessage(
         List<String> numbers,
         Set<String> patients,
         Optional<UndeliveredReason> rejection,
-        List<String> warnings) {
+        List<MessageWarning> warnings) {
     public ParsedIncomingMessage {
         numbers = List.copyOf(numbers);
         patients = Set.copyOf(patients);

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  *     resending it
  * @param warnings a description of each part of the message that the gateway does not deliver. Messages that were
  *     stored by release 0.3.0 lack this field.
+ * @param attention the warnings that a person should look at. Messages that were stored by release 0.4.0 or earlier
+ *     lack this field.
  */
 public record SensitiveMessageDetails(
         String type,
@@ -29,7 +31,8 @@ public record SensitiveMessageDetails(
         Set<String> codes,
         List<String> entries,
         List<Step> history,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> attention) {
     private static final int MAX_STEPS = 100;
     private static final Pattern CODE_IN_REASON = Pattern.compile("([a-z0-9]+(?:-[a-z0-9]+)+):");
 
@@ -39,6 +42,7 @@ public record SensitiveMessageDetails(
         codes = codes == null ? legacyCodes(reason) : Set.copyOf(codes);
         entries = List.copyOf(entries);
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
+        attention = attention == null ? List.of() : List.copyOf(attention);
         history = List.copyOf(history.subList(Math.max(0, history.size() - MAX_STEPS), history.size()));
     }
 
@@ -67,14 +71,16 @@ public record SensitiveMessageDetails(
         List<String> patients = incomingMessage.patients().stream().sorted().toList();
         UndeliveredReason reason = incomingMessage.rejection().orElse(UndeliveredReason.NONE);
         return new SensitiveMessageDetails(
-                incomingMessage.type(),
-                incomingMessage.numbers(),
-                patients,
-                reason.text(),
-                reason.codes(),
-                List.of(),
-                history,
-                incomingMessage.warnings());
+                        incomingMessage.type(),
+                        incomingMessage.numbers(),
+                        patients,
+                        reason.text(),
+                        reason.codes(),
+                        List.of(),
+                        history,
+                        List.of(),
+                        List.of())
+                .withWarnings(incomingMessage.warnings());
     }
 
     /**
@@ -92,13 +98,27 @@ public record SensitiveMessageDetails(
     SensitiveMessageDetails withResult(UndeliveredReason why, List<String> written) {
         List<String> all =
                 Stream.concat(entries.stream(), written.stream()).distinct().toList();
-        return new SensitiveMessageDetails(type, numbers, patients, why.text(), why.codes(), all, history, warnings);
+        return new SensitiveMessageDetails(
+                type, numbers, patients, why.text(), why.codes(), all, history, warnings, attention);
     }
 
-    SensitiveMessageDetails withWarnings(List<String> more) {
-        List<String> all =
-                Stream.concat(warnings.stream(), more.stream()).distinct().toList();
-        return new SensitiveMessageDetails(type, numbers, patients, reason, codes, entries, history, all);
+    SensitiveMessageDetails withWarnings(List<MessageWarning> more) {
+        return new SensitiveMessageDetails(
+                type,
+                numbers,
+                patients,
+                reason,
+                codes,
+                entries,
+                history,
+                append(warnings, more.stream()),
+                append(attention, more.stream().filter(MessageWarning::needsAttention)));
+    }
+
+    private static List<String> append(List<String> texts, Stream<MessageWarning> more) {
+        return Stream.concat(texts.stream(), more.map(MessageWarning::text))
+                .distinct()
+                .toList();
     }
 
     SensitiveMessageDetails with(Step step) {
@@ -110,6 +130,7 @@ public record SensitiveMessageDetails(
                 codes,
                 entries,
                 Stream.concat(history.stream(), Stream.of(step)).toList(),
-                warnings);
+                warnings,
+                attention);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.journal.MessageWarning;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,8 @@ public record ClaimWriter(FhirServer fhir) {
                             "original-not-stored: The 837 is not attached, because large attachments are unavailable.");
                     return put(claim);
                 })
-                .map(result -> result.withWarnings(warnings));
+                .map(result -> result.withWarnings(
+                        warnings.stream().map(MessageWarning::attention).toList()));
     }
 
     /** Returns a copy of a Claim with its 837 attached. */

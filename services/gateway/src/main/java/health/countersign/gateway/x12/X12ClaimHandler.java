@@ -9,6 +9,7 @@ import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.journal.JournalEntry;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.UndeliveredReason;
 import health.countersign.gateway.x12.ClaimEncounterFinder.Visit;
 import health.countersign.gateway.x12.ClaimPatientMatcher.MatchedPatient;
@@ -117,7 +118,8 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
                     return findRejectedVersions(source, claim, fhir)
                             .compose(rejected -> rejected.size() == 1
                                     ? create(source, replacing(claim, rejected.get(0)), fhir)
-                                            .map(result -> result.withWarnings(List.of(RESUBMITTED)))
+                                            .map(result ->
+                                                    result.withWarnings(List.of(MessageWarning.routine(RESUBMITTED))))
                                     : create(source, claim, fhir));
                 });
     }
@@ -150,7 +152,8 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
                 .map(coverages -> new ClaimCoverageChecker(settings, source).check(claim, coverages))
                 .compose(warnings -> new ClaimWriter(fhir)
                         .create(claim, Buffer.buffer(source.toInterchange()))
-                        .map(result -> result.withWarnings(warnings)));
+                        .map(result -> result.withWarnings(
+                                warnings.stream().map(MessageWarning::attention).toList())));
     }
 
     private static void link(ObjectNode claim, List<Visit> visits) {

@@ -1,7 +1,7 @@
 package health.countersign.gateway.cda;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate;
+import health.countersign.gateway.write.ResourceUpdate;
 
 /** Builds small C-CDA documents about the test patient Anna Weber. */
 public final class ExampleDocuments {

@@ -1,9 +1,13 @@
 package health.countersign.gateway.hl7v2.map;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate.Extent;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.ListedEntryStatus;
+import health.countersign.gateway.write.ResourceUpdate;
+import health.countersign.gateway.write.ResourceUpdate.Extent;
+import health.countersign.gateway.write.SenderListing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +23,7 @@ record AllergyAndDiagnosisMapper(MappingContext context, SenderListing listing) 
 
     /** Maps the allergies of any clinical message, and the diagnoses of an ADT message. */
     static List<ResourceUpdate> of(MappingContext context, SegmentGroup group, Optional<ResourceUpdate> visit) {
-        AllergyAndDiagnosisMapper mapper = new AllergyAndDiagnosisMapper(context, SenderListing.of(context));
+        AllergyAndDiagnosisMapper mapper = new AllergyAndDiagnosisMapper(context, context.listing());
         List<ResourceUpdate> entries = new ArrayList<>();
         boolean adt = context.message().code().equals("ADT");
         if (!context.message().code().equals("DFT")) {

@@ -7,6 +7,7 @@ import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -73,13 +74,13 @@ public final class ConfidentialityMapper {
         entries.stream()
                 .filter(entry ->
                         !label.isEmpty() && !entry.isReferenceOnly() && !NON_MEDICAL_TYPES.contains(entry.type()))
-                .forEach(entry -> label(entry, label));
+                .forEach(entry -> entry.label(label));
     }
 
     /** Labels a resource that contains the group's diagnoses if any of them is confidential (DG1-18). */
     static void labelDiagnoses(MappingContext context, SegmentGroup group, ResourceUpdate entry) {
         if (!withIndicator(context, group.all("DG1"), 18).isEmpty()) {
-            label(entry, RESTRICTED);
+            entry.label(RESTRICTED);
         }
     }
 
@@ -146,21 +147,6 @@ public final class ConfidentialityMapper {
     /** Falls back to the alternate code and the text, so that a value such as {@code ^Psychiatry} is not overlooked. */
     private static String code(Value value) {
         return IgnoreList.apply("CODE", value).firstPart(1, 4, 2, 5).text().toUpperCase(Locale.ROOT);
-    }
-
-    /** Adds the label {@code R} or {@code V} to a resource, unless the resource is already very restricted. */
-    public static void label(ResourceUpdate entry, String code) {
-        entry.edit(resource -> {
-            if (ConfidentialityCodes.ofResource(resource)
-                    .filter(VERY_RESTRICTED::equals)
-                    .isEmpty()) {
-                FhirJsonBuilder.replace(
-                        resource,
-                        "meta.security",
-                        label -> label.path("system").asText().equals(ConfidentialityCodes.SYSTEM),
-                        List.of(FhirJsonBuilder.object("system", ConfidentialityCodes.SYSTEM, "code", code)));
-            }
-        });
     }
 
     private static void warnAboutUnknownCode(MappingContext context, Segment segment, int field) {

@@ -6,6 +6,8 @@ import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -43,9 +45,10 @@ final class DftMapper {
         List<ObjectNode> procedure = ft1.values(25).stream()
                 .flatMap(code -> context.types().codings(code, "").stream())
                 .toList();
-        return context.fill(new ResourceUpdate("ChargeItem", context.uniqueKey(key)), SegmentGroup.of(ft1))
-                .require("code", ft1.location(7), "The charge has no code.")
-                .edit(charge -> FhirJsonBuilder.replace(charge, "code.coding", known -> false, procedure))
+        ResourceUpdate item =
+                context.fill(new ResourceUpdate("ChargeItem", context.uniqueKey(key)), SegmentGroup.of(ft1));
+        MappingContext.require(item, "code", ft1.location(7), "The charge has no code.");
+        return item.edit(charge -> FhirJsonBuilder.replace(charge, "code.coding", known -> false, procedure))
                 .addIdentifiers(List.of(FhirJsonBuilder.object("value", ft1.text(2))))
                 .setIfAbsent("status", "billable")
                 .set("subject", ResourceUpdate.patient())

@@ -8,6 +8,7 @@ import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.FhirJsonBuilder;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -5,6 +5,8 @@ import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.write.PatientResourceUpdates;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,19 +2,18 @@ package health.countersign.gateway.hl7v2.map;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.identity.PlaceholderDetector;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.Identifiers;
 import java.net.URLEncoder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -22,12 +21,6 @@ import java.util.stream.IntStream;
 record IdentifierMapper(SenderDefaults defaults, Segment header) {
     private static final Pattern OID = Pattern.compile("[0-2](\\.(0|[1-9]\\d*+)){2,40}");
     private static final String TYPES = CodeMappingTables.HL7 + "v2-0203";
-
-    /**
-     * The identifier types (HL7 table 0203) that identify exactly one patient within an organization. Other types, such
-     * as a family number, may be shared by several patients.
-     */
-    private static final Set<String> OWN_TYPES = Set.of("", "MR", "PI", "PT", "PN", "MRN", "MRT");
 
     /** Returns the system URI of an assigning authority, from its name, universal id and universal id type. */
     Optional<String> system(String name, String universal, String type) {
@@ -122,8 +115,8 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
                 .map(number -> IgnoreList.apply("CX", number))
                 .map(number -> identifier(number.text(5), Optional.of(patientSystem(number)), number.text(1)))
                 .distinct()
-                .sorted(Comparator.comparing(IdentifierMapper::isPlaceholder)
-                        .thenComparing(identifier -> !isOwn(identifier)))
+                .sorted(Comparator.comparing(Identifiers::isPlaceholder)
+                        .thenComparing(identifier -> !Identifiers.isOwn(identifier)))
                 .toList();
     }
 
@@ -133,7 +126,7 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
      * one that is specific to this organization.
      */
     private String patientSystem(Value number) {
-        boolean own = OWN_TYPES.contains(number.text(5));
+        boolean own = Identifiers.isOwnType(number.text(5));
         Value authority = number.part(4).isEmpty() && own ? header.first(4) : number.part(4);
 
         return system(authority)
@@ -143,41 +136,6 @@ record IdentifierMapper(SenderDefaults defaults, Segment header) {
                         defaults.organization(),
                         URLEncoder.encode(authority.firstPart(1, 2).text(), UTF_8),
                         own ? "" : URLEncoder.encode(number.text(5), UTF_8)));
-    }
-
-    static boolean isPlaceholder(JsonNode identifier) {
-        return PlaceholderDetector.isPlaceholderIdentifier(
-                identifier.path("system").asText(), identifier.path("value").asText());
-    }
-
-    static boolean isOwn(JsonNode identifier) {
-        return OWN_TYPES.contains(type(identifier));
-    }
-
-    /**
-     * Returns whether two FHIR identifiers match. Their values must be equal. If both have a system, the systems must
-     * be equal too. If a system is missing, the types are compared instead, and a missing type matches any type.
-     */
-    static boolean same(JsonNode one, JsonNode other) {
-        if (!one.path("value").asText().equals(other.path("value").asText())) {
-            return false;
-        }
-        if (one.has("system") && other.has("system")) {
-            return one.get("system").equals(other.get("system"));
-        }
-        return type(one).isEmpty() || type(other).isEmpty() || type(one).equals(type(other));
-    }
-
-    /** Adds the identifiers that the resource does not have yet. */
-    static void add(ObjectNode resource, List<ObjectNode> numbers) {
-        numbers.stream()
-                .filter(number ->
-                        resource.path("identifier").valueStream().noneMatch(existing -> same(existing, number)))
-                .forEach(number -> resource.withArrayProperty("identifier").add(number.deepCopy()));
-    }
-
-    private static String type(JsonNode identifier) {
-        return identifier.at("/type/coding/0/code").asText();
     }
 
     private static ObjectNode identifier(String type, Optional<String> system, String value) {

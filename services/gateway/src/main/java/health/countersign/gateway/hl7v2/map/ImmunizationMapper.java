@@ -6,6 +6,8 @@ import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -61,10 +63,10 @@ final class ImmunizationMapper {
         Optional<Value> source =
                 rxa.values(9).stream().filter(ImmunizationMapper::isSource).findFirst();
         Optional<Value> historical = source.filter(code -> !code.text(1).equals("00"));
-        return context.fill(entry, order)
-                .require("vaccineCode", rxa.location(5), "The vaccination has no vaccine code.")
-                .require("occurrenceDateTime", rxa.location(3), "The vaccination has no valid date.")
-                .addIdentifiers(ServiceRequestMapper.identifiers(context, order).stream()
+        context.fill(entry, order);
+        MappingContext.require(entry, "vaccineCode", rxa.location(5), "The vaccination has no vaccine code.");
+        MappingContext.require(entry, "occurrenceDateTime", rxa.location(3), "The vaccination has no valid date.");
+        return entry.addIdentifiers(ServiceRequestMapper.identifiers(context, order).stream()
                         .filter(number -> !number.path("value").asText().equals(NO_ORDER))
                         .toList())
                 .set(STATUS, deleted ? DELETED : status(rxa))

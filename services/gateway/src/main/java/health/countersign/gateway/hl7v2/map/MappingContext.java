@@ -2,9 +2,15 @@ package health.countersign.gateway.hl7v2.map;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
+import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.ResourceUpdate;
+import health.countersign.gateway.write.SenderListing;
+import health.countersign.gateway.write.TimestampMapper;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -66,5 +72,27 @@ record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Inte
                         .filter(text -> !text.isEmpty())
                         .findFirst())
                 .orElse("");
+    }
+
+    /** Returns the listing with which this message's sender lists or withdraws entries. */
+    SenderListing listing() {
+        SenderDefaults defaults = identifiers().defaults();
+        return new SenderListing(
+                defaults.organization(),
+                sender(),
+                new TimestampMapper("", defaults.zone())
+                        .dateTime(message.header().text(7))
+                        .filter(time -> time.contains("T")));
+    }
+
+    /**
+     * Checks that an update sets the FHIR element at {@code path}.
+     *
+     * @throws InvalidMessageException with the given location and text, if the element is missing
+     */
+    static void require(ResourceUpdate update, String path, String location, String text) {
+        if (FhirJsonBuilder.get(update.create(), path).isMissingNode()) {
+            throw new InvalidMessageException(Hl7Error.Code.MISSING, location, text);
+        }
     }
 }

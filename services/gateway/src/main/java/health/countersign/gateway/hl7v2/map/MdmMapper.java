@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +51,7 @@ final class MdmMapper {
         if (STATUS_EVENTS.contains(event)) {
             document.setIfAbsent(CONTENT, unknownContent());
         }
-        document.require(CONTENT, "OBX^1^5", "The document has no content.");
+        MappingContext.require(document, CONTENT, "OBX^1^5", "The document has no content.");
         Optional<ResourceUpdate> replaced = event.equals("T10") ? replaced(context, txa, identifier) : Optional.empty();
         List<ResourceUpdate> documents = replaced.map(old -> List.of(
                         old,

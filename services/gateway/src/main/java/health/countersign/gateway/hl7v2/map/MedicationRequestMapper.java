@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,7 +68,8 @@ final class MedicationRequestMapper {
                 .addIdentifiers(numbers);
         String control = order.text("ORC", 1).toUpperCase(Locale.ROOT);
         if (control.matches("NW|RO")) {
-            entry.require(MEDICATION, order.required("RXE").location(2), "The order names no medication.");
+            MappingContext.require(
+                    entry, MEDICATION, order.required("RXE").location(2), "The order names no medication.");
         }
         Optional<String> status = status(context, order.required("ORC"), control);
         boolean inEffect = status.orElse("active").equals("active");

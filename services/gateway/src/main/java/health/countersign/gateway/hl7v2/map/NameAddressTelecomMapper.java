@@ -2,6 +2,7 @@ package health.countersign.gateway.hl7v2.map;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.FhirJsonBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,8 @@
 package health.countersign.gateway.hl7v2.map;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;

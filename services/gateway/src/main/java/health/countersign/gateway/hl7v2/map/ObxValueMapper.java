@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.TimestampMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,14 @@
 package health.countersign.gateway.hl7v2.map;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate.Extent;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.ResourceUpdate;
+import health.countersign.gateway.write.ResourceUpdate.Extent;
+import health.countersign.gateway.write.SenderListing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,7 +42,7 @@ final class OruMapper {
         this.visit = visit;
         this.observations = new ObservationMapper(context, visit);
         this.linker = new ResultLinker(context);
-        this.listing = SenderListing.of(context);
+        this.listing = context.listing();
     }
 
     /**

@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.Identifiers;
+import health.countersign.gateway.write.PatientResourceUpdates;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -100,10 +104,9 @@ final class PidMapper {
     private static void retire(ObjectNode patient, List<ObjectNode> old, List<ObjectNode> current) {
         List<JsonNode> identifiers = patient.path("identifier").valueStream().toList();
         for (JsonNode identifier : identifiers) {
-            if (old.stream().anyMatch(prior -> IdentifierMapper.same(identifier, prior))) {
+            if (old.stream().anyMatch(prior -> Identifiers.same(identifier, prior))) {
                 ((ObjectNode) identifier).put("use", "old");
-            } else if (isOld(identifier)
-                    && current.stream().anyMatch(used -> IdentifierMapper.same(identifier, used))) {
+            } else if (isOld(identifier) && current.stream().anyMatch(used -> Identifiers.same(identifier, used))) {
                 ((ObjectNode) identifier).remove("use");
             }
         }
@@ -121,7 +124,7 @@ final class PidMapper {
     private static List<ObjectNode> priorIdentifiers(
             MappingContext context, SegmentGroup group, ResourceUpdate patient, String error) {
         List<ObjectNode> old = context.identifiers().ofPatient(group.required("MRG"), 1, 4, 2).stream()
-                .filter(other -> patient.identifiers().stream().noneMatch(kept -> IdentifierMapper.same(kept, other)))
+                .filter(other -> patient.identifiers().stream().noneMatch(kept -> Identifiers.same(kept, other)))
                 .toList();
         if (old.isEmpty()) {
             throw new InvalidMessageException(
@@ -172,7 +175,6 @@ final class PidMapper {
     }
 
     private static boolean linksTo(JsonNode link, List<ObjectNode> identifiers) {
-        return identifiers.stream()
-                .anyMatch(identifier -> IdentifierMapper.same(link.at("/other/identifier"), identifier));
+        return identifiers.stream().anyMatch(identifier -> Identifiers.same(link.at("/other/identifier"), identifier));
     }
 }

@@ -2,6 +2,7 @@ package health.countersign.gateway.hl7v2.map;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

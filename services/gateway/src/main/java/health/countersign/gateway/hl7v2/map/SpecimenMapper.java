@@ -3,6 +3,8 @@ package health.countersign.gateway.hl7v2.map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.ResourceUpdate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

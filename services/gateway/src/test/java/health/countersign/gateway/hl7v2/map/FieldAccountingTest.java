@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
+import health.countersign.gateway.write.ResourceUpdate;
 import health.countersign.processes.SampleDataLocator;
 import java.io.IOException;
 import java.nio.file.Files;

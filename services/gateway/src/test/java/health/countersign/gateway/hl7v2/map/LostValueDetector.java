@@ -10,6 +10,7 @@ import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Position;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
+import health.countersign.gateway.write.ResourceUpdate;
 import io.vertx.core.buffer.Buffer;
 import java.time.ZoneOffset;
 import java.util.ArrayList;

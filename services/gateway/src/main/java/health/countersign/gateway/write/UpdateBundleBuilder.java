@@ -1,4 +1,4 @@
-package health.countersign.gateway.hl7v2;
+package health.countersign.gateway.write;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,9 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.FhirServer;
-import health.countersign.gateway.hl7v2.map.ParentResult;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate;
-import health.countersign.gateway.hl7v2.map.SenderListing;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -63,7 +60,7 @@ public final class UpdateBundleBuilder {
     }
 
     /** Creates a builder for the first of the given Patients, into which the others were merged. */
-    UpdateBundleBuilder(List<String> patients, List<ObjectNode> stored) {
+    public UpdateBundleBuilder(List<String> patients, List<ObjectNode> stored) {
         this.patients = patients;
         this.patient = patients.get(0);
         stored.forEach(resource -> current.put(path(resource), resource));
@@ -137,7 +134,7 @@ public final class UpdateBundleBuilder {
     }
 
     /** Adds the updates of a message, and retracts the stored entries that the message replaces. */
-    void addAll(List<ResourceUpdate> entries) {
+    public void addAll(List<ResourceUpdate> entries) {
         entries.forEach(this::add);
         retractions.retract();
     }
@@ -151,7 +148,7 @@ public final class UpdateBundleBuilder {
      * Adds the update of one resource. If that resource references other resources from the message, add their updates
      * first.
      */
-    void add(ResourceUpdate entry) {
+    public void add(ResourceUpdate entry) {
         List<ObjectNode> matches = entry.identifiers().isEmpty()
                 ? List.of()
                 : current.values().stream()
@@ -336,17 +333,17 @@ public final class UpdateBundleBuilder {
         return bundle;
     }
 
-    String patient() {
+    public String patient() {
         return patient;
     }
 
     /** Returns the resources to write, including those that the message repeats without a change. */
-    List<ObjectNode> resources() {
+    public List<ObjectNode> resources() {
         return written.stream().map(current::get).toList();
     }
 
     /** Returns the version of a resource that was stored before the message. */
-    Optional<ObjectNode> stored(String path) {
+    public Optional<ObjectNode> stored(String path) {
         return Optional.ofNullable(storedVersions.get(path));
     }
 

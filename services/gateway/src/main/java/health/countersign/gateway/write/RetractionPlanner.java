@@ -1,11 +1,8 @@
-package health.countersign.gateway.hl7v2;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.gateway.hl7v2.map.ListedEntryStatus;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate.Extent;
-import health.countersign.gateway.hl7v2.map.SenderListing;
+import health.countersign.gateway.write.ResourceUpdate.Extent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package health.countersign.gateway.hl7v2;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;

@@ -1,9 +1,8 @@
-package health.countersign.gateway.hl7v2.map;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.gateway.hl7v2.wire.Hl7Error;
-import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +65,7 @@ public final class ResourceUpdate {
                 numbers.stream().filter(identifier -> !identifier.isEmpty()).toList();
     }
 
-    ResourceUpdate(String type, String key) {
+    public ResourceUpdate(String type, String key) {
         this(type, key, List.of());
     }
 
@@ -104,23 +103,23 @@ public final class ResourceUpdate {
         return conclusion;
     }
 
-    ResourceUpdate displayedAs(String text) {
+    public ResourceUpdate displayedAs(String text) {
         display = text;
         return this;
     }
 
-    ResourceUpdate listedBy(SenderListing sender, Extent represented) {
+    public ResourceUpdate listedBy(SenderListing sender, Extent represented) {
         listing = Optional.of(sender);
         extent = represented;
         return this;
     }
 
-    ResourceUpdate childOf(ParentResult result) {
+    public ResourceUpdate childOf(ParentResult result) {
         parent = Optional.of(result);
         return this;
     }
 
-    void concludedBy(Conclusion report) {
+    public void concludedBy(Conclusion report) {
         conclusion = Optional.of(report);
     }
 
@@ -137,11 +136,11 @@ public final class ResourceUpdate {
         return PLACEHOLDER + (type.equals("Patient") ? type : type + " " + key);
     }
 
-    ObjectNode reference() {
+    public ObjectNode reference() {
         return FhirJsonBuilder.object("reference", placeholder());
     }
 
-    static ObjectNode patient() {
+    public static ObjectNode patient() {
         return FhirJsonBuilder.object("reference", PLACEHOLDER + "Patient");
     }
 
@@ -151,8 +150,7 @@ public final class ResourceUpdate {
      */
     public boolean matches(JsonNode resource) {
         return Stream.concat(resource.path("identifier").valueStream(), Stream.of(resource.path("masterIdentifier")))
-                        .anyMatch(known ->
-                                numbers.stream().anyMatch(identifier -> IdentifierMapper.same(known, identifier)))
+                        .anyMatch(known -> numbers.stream().anyMatch(identifier -> Identifiers.same(known, identifier)))
                 && (code.isEmpty()
                         || !resource.path("code").has("coding")
                         || resource.at("/code/coding").findValuesAsText("code").contains(code));
@@ -174,7 +172,7 @@ public final class ResourceUpdate {
      * Restricts this update to stored resources whose {@code code} element has the given code. An empty string matches
      * any code.
      */
-    ResourceUpdate withCode(String wanted) {
+    public ResourceUpdate withCode(String wanted) {
         code = wanted;
         return this;
     }
@@ -185,13 +183,13 @@ public final class ResourceUpdate {
     }
 
     /** Sets an element to a value that {@link FhirJsonBuilder#node} accepts. An empty value has no effect. */
-    ResourceUpdate set(String path, Object value) {
+    public ResourceUpdate set(String path, Object value) {
         JsonNode node = FhirJsonBuilder.node(value);
         return FhirJsonBuilder.isEmpty(node) ? this : edit(resource -> FhirJsonBuilder.set(resource, path, node));
     }
 
     /** Sets an element only if it is still missing. */
-    ResourceUpdate setIfAbsent(String path, Object value) {
+    public ResourceUpdate setIfAbsent(String path, Object value) {
         return edit(resource -> {
             if (FhirJsonBuilder.get(resource, path).isMissingNode()) {
                 FhirJsonBuilder.set(resource, path, FhirJsonBuilder.node(value));
@@ -199,20 +197,22 @@ public final class ResourceUpdate {
         });
     }
 
-    ResourceUpdate addIdentifiers(List<ObjectNode> identifiers) {
-        return edit(resource -> IdentifierMapper.add(
+    public ResourceUpdate addIdentifiers(List<ObjectNode> identifiers) {
+        return edit(resource -> Identifiers.add(
                 resource,
                 identifiers.stream().filter(identifier -> !identifier.isEmpty()).toList()));
     }
 
-    /**
-     * Checks that this update sets the FHIR element at {@code path}. If it does not, the HL7 v2 message is rejected
-     * with an error that has the given location and text.
-     */
-    ResourceUpdate require(String path, String location, String text) {
-        if (FhirJsonBuilder.get(create(), path).isMissingNode()) {
-            throw new InvalidMessageException(Hl7Error.Code.MISSING, location, text);
-        }
-        return this;
+    /** Adds the label {@code R} or {@code V} to the resource, unless the resource is already very restricted. */
+    public void label(String code) {
+        edit(resource -> {
+            if (ConfidentialityCodes.ofResource(resource).filter("V"::equals).isEmpty()) {
+                FhirJsonBuilder.replace(
+                        resource,
+                        "meta.security",
+                        label -> label.path("system").asText().equals(ConfidentialityCodes.SYSTEM),
+                        List.of(FhirJsonBuilder.object("system", ConfidentialityCodes.SYSTEM, "code", code)));
+            }
+        });
     }
 }

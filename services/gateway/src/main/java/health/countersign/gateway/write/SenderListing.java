@@ -1,9 +1,10 @@
-package health.countersign.gateway.hl7v2.map;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URL;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -24,15 +25,6 @@ public record SenderListing(String organization, String sender, Optional<String>
     private static final String ORGANIZATION = "organization";
     private static final String SENDER = "sender";
     private static final String STRING = "valueString";
-
-    static SenderListing of(MappingContext context) {
-        return new SenderListing(
-                context.identifiers().defaults().organization(),
-                context.sender(),
-                new TimestampMapper("", context.identifiers().defaults().zone())
-                        .dateTime(context.message().header().text(7))
-                        .filter(time -> time.contains("T")));
-    }
 
     /** Records in the resource whether this sender lists it. */
     public void write(ObjectNode resource, boolean listed) {

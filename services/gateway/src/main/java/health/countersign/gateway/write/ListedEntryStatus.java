@@ -1,4 +1,4 @@
-package health.countersign.gateway.hl7v2.map;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,7 +29,7 @@ public final class ListedEntryStatus {
     private ListedEntryStatus() {}
 
     /** Records that the sender lists the entry. An entry that all its senders had withdrawn becomes valid again. */
-    static void list(ObjectNode entry, SenderListing listing) {
+    public static void list(ObjectNode entry, SenderListing listing) {
         if (SenderListing.isWithdrawn(entry)) {
             Stream.of(CLINICAL, VERIFICATION)
                     .filter(element -> code(entry, element).matches("inactive|" + ERROR))
@@ -106,6 +106,6 @@ public final class ListedEntryStatus {
     }
 
     private static ObjectNode concept(String system, String code) {
-        return FhirJsonBuilder.concept(CodeMappingTables.HL7 + system, code);
+        return FhirJsonBuilder.concept("http://terminology.hl7.org/CodeSystem/" + system, code);
     }
 }

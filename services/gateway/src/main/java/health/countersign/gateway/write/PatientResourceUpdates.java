@@ -1,4 +1,4 @@
-package health.countersign.gateway.hl7v2.map;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -49,7 +49,7 @@ public record PatientResourceUpdates(
 
     /** Returns whether all identifiers of the patient are placeholders such as {@code 000000000}. */
     public boolean hasOnlyPlaceholders() {
-        return patient.identifiers().stream().allMatch(IdentifierMapper::isPlaceholder);
+        return patient.identifiers().stream().allMatch(Identifiers::isPlaceholder);
     }
 
     /**
@@ -61,7 +61,7 @@ public record PatientResourceUpdates(
         List<ObjectNode> all = patient.identifiers();
         return all.stream()
                 .filter(identifier -> identifier.equals(all.get(0))
-                        || (IdentifierMapper.isOwn(identifier) && !IdentifierMapper.isPlaceholder(identifier)))
+                        || (Identifiers.isOwn(identifier) && !Identifiers.isPlaceholder(identifier)))
                 .toList();
     }
 }

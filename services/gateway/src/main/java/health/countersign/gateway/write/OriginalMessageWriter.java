@@ -1,9 +1,10 @@
-package health.countersign.gateway.hl7v2;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.gateway.journal.MessageWarning;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.List;
@@ -103,7 +104,8 @@ final class OriginalMessageWriter {
     }
 
     private static DeliveryResult warn(DeliveryResult result, String reason) {
-        return result.withWarnings(List.of("The original message was not stored on the card. " + reason));
+        return result.withWarnings(
+                List.of(MessageWarning.attention("The original message was not stored on the card. " + reason)));
     }
 
     private Future<DeliveryResult> write(List<ObjectNode> resources) {

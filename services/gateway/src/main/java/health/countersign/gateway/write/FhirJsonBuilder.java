@@ -1,4 +1,4 @@
-package health.countersign.gateway.hl7v2.map;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -31,7 +31,7 @@ public final class FhirJsonBuilder {
         return object;
     }
 
-    static JsonNode node(Object value) {
+    public static JsonNode node(Object value) {
         if (value instanceof Optional<?> optional) {
             return optional.map(FhirJsonBuilder::node).orElse(MissingNode.getInstance());
         }
@@ -46,7 +46,7 @@ public final class FhirJsonBuilder {
         return value instanceof String text ? TextNode.valueOf(text) : (JsonNode) value;
     }
 
-    static boolean isEmpty(JsonNode node) {
+    public static boolean isEmpty(JsonNode node) {
         return node.isMissingNode()
                 || (node.isContainerNode() ? node.isEmpty() : node.asText().isBlank());
     }
@@ -54,7 +54,7 @@ public final class FhirJsonBuilder {
     /**
      * Sets the element at a dot-separated path. An empty value removes the element and any parents that become empty.
      */
-    static void set(ObjectNode parent, String path, JsonNode value) {
+    public static void set(ObjectNode parent, String path, JsonNode value) {
         int dot = path.indexOf('.');
         String name = dot < 0 ? path : path.substring(0, dot);
         JsonNode child = value.deepCopy();
@@ -69,7 +69,7 @@ public final class FhirJsonBuilder {
         }
     }
 
-    static JsonNode get(JsonNode parent, String path) {
+    public static JsonNode get(JsonNode parent, String path) {
         return parent.at("/" + path.replace('.', '/'));
     }
 
@@ -77,7 +77,8 @@ public final class FhirJsonBuilder {
      * Replaces the matching items of an array with the given items. The new items go to the position of the first
      * match, or to the end if nothing matches. Duplicates are removed.
      */
-    static void replace(ObjectNode parent, String path, Predicate<JsonNode> replaced, List<? extends JsonNode> items) {
+    public static void replace(
+            ObjectNode parent, String path, Predicate<JsonNode> replaced, List<? extends JsonNode> items) {
         List<JsonNode> old = get(parent, path).valueStream().toList();
         List<JsonNode> all =
                 new ArrayList<>(old.stream().takeWhile(replaced.negate()).toList());
@@ -94,19 +95,19 @@ public final class FhirJsonBuilder {
     }
 
     /** Returns one Annotation for each text. */
-    static List<ObjectNode> annotations(List<String> texts) {
+    public static List<ObjectNode> annotations(List<String> texts) {
         return texts.stream().map(text -> object("text", text)).toList();
     }
 
     /** Returns a value for an element of a complex type that FHIR requires, but that the message does not provide. */
-    static ObjectNode unknown() {
+    public static ObjectNode unknown() {
         return object(
                 "extension",
                 List.of(object(
                         "url", "http://hl7.org/fhir/StructureDefinition/data-absent-reason", "valueCode", "unknown")));
     }
 
-    static String joined(String separator, String... texts) {
+    public static String joined(String separator, String... texts) {
         return Stream.of(texts).filter(text -> !text.isEmpty()).collect(Collectors.joining(separator));
     }
 }

@@ -1,7 +1,8 @@
-package health.countersign.gateway.hl7v2.map;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URL;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +30,7 @@ public record ParentResult(String key, List<String> formerKeys, Optional<String>
                 .findFirst();
     }
 
-    void write(ObjectNode resource) {
+    public void write(ObjectNode resource) {
         FhirJsonBuilder.replace(
                 resource,
                 "extension",

@@ -1,4 +1,4 @@
-package health.countersign.gateway.hl7v2;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -7,7 +7,6 @@ import health.countersign.fhir.identity.IdentityReason;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.gateway.delivery.FhirServer;
-import health.countersign.gateway.hl7v2.map.PatientResourceUpdates;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

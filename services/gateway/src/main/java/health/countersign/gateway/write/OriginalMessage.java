@@ -1,4 +1,4 @@
-package health.countersign.gateway.hl7v2;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Digest;
@@ -22,7 +22,7 @@ public record OriginalMessage(
     static final String PREPARATION = "preparation";
 
     /** Returns the Media resource without the bytes. The same bytes always get the same id for a patient. */
-    ObjectNode placeholder(String organization, String patient) {
+    public ObjectNode placeholder(String organization, String patient) {
         String key = organization + " " + Digest.of(content.getBytes()).hex();
         ObjectNode media = FhirServer.JSON
                 .createObjectNode()
@@ -43,7 +43,7 @@ public record OriginalMessage(
     }
 
     /** Returns a copy of a placeholder with the message's bytes. */
-    ObjectNode complete(ObjectNode placeholder) {
+    public ObjectNode complete(ObjectNode placeholder) {
         ObjectNode media = placeholder.deepCopy().put("status", "completed");
         media.withObjectProperty("content").put("data", Base64.getEncoder().encodeToString(content.getBytes()));
         return media;

@@ -1,12 +1,10 @@
-package health.countersign.gateway.hl7v2;
+package health.countersign.gateway.write;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
-import health.countersign.gateway.hl7v2.map.PatientResourceUpdates;
-import health.countersign.gateway.hl7v2.map.ResourceUpdate;
 import health.countersign.gateway.journal.MessageState;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;

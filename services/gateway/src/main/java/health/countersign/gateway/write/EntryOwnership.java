@@ -1,4 +1,4 @@
-package health.countersign.gateway.hl7v2;
+package health.countersign.gateway.write;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -29,7 +29,7 @@ public record EntryOwnership(Map<String, ObjectNode> stored) {
     }
 
     /** Returns the organization that wrote the current version of an entry. */
-    Optional<String> author(JsonNode entry) {
+    public Optional<String> author(JsonNode entry) {
         return Optional.ofNullable(
                         stored.get("Provenance/" + entry.at("/meta/versionId").asText()))
                 .stream()

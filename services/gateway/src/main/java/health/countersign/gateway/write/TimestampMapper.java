@@ -1,4 +1,4 @@
-package health.countersign.gateway.hl7v2.map;
+package health.countersign.gateway.write;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -71,7 +71,7 @@ public final class TimestampMapper {
         }
     }
 
-    static Optional<String> ofDay(String text) {
+    public static Optional<String> ofDay(String text) {
         Matcher time = OF_DAY.matcher(text);
         return time.matches()
                 ? Optional.of(String.format(
@@ -80,14 +80,14 @@ public final class TimestampMapper {
     }
 
     /** Compares two FHIR dateTime values. If one of them has no time of day, only their dates are compared. */
-    static boolean isAfter(String one, String other) {
+    public static boolean isAfter(String one, String other) {
         boolean bothHaveTime = one.contains("T") && other.contains("T");
         return bothHaveTime
                 ? OffsetDateTime.parse(one).isAfter(OffsetDateTime.parse(other))
                 : one.split("T", 2)[0].compareTo(other.split("T", 2)[0]) > 0;
     }
 
-    static String plusMinutes(String instant, long minutes) {
+    public static String plusMinutes(String instant, long minutes) {
         OffsetDateTime time = OffsetDateTime.parse(instant).plusMinutes(minutes);
         return SECONDS.format(time) + OFFSET.format(time);
     }

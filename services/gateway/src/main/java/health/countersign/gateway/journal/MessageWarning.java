@@ -1,0 +1,19 @@
+package health.countersign.gateway.journal;
+
+/**
+ * A part of a message that the gateway did not apply as it was sent.
+ *
+ * @param needsAttention whether a person should look at the warning, because a clinical or financial fact was lost,
+ *     doubted or retracted. Otherwise, the warning is a routine note, for example about an unmapped identifier.
+ */
+public record MessageWarning(boolean needsAttention, String text) {
+    /** Creates a warning that a person should look at. */
+    public static MessageWarning attention(String text) {
+        return new MessageWarning(true, text);
+    }
+
+    /** Creates a note that needs no action. */
+    public static MessageWarning routine(String text) {
+        return new MessageWarning(false, text);
+    }
+}
