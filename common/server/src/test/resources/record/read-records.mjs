@@ -6,7 +6,7 @@ const { now, timeZone, records } = JSON.parse(readFileSync(process.argv[2], 'utf
 // The readers create their formatters when they are loaded.
 process.env.TZ = timeZone;
 const { isAlert } = await import('./reading/alert.js');
-const { groupResults } = await import('./reading/observation.js');
+const { groupResults } = await import('./reading/series.js');
 const { read } = await import('./reading/reading.js');
 const { newestFirst } = await import('./reading/time.js');
 const { terms } = await import('./reading/words.js');

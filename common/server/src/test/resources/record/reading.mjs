@@ -10,7 +10,7 @@ const now = Date.parse(table.now);
 // The readers create their formatters when they are loaded.
 process.env.TZ = table.timeZone;
 const { isAlert } = await import('./reading/alert.js');
-const { groupResults } = await import('./reading/observation.js');
+const { groupResults } = await import('./reading/series.js');
 const { ageAt } = await import('./reading/patient.js');
 const { read, summarize } = await import('./reading/reading.js');
 const { newestFirst } = await import('./reading/time.js');

@@ -6,14 +6,15 @@ import { name, notes } from '../entry.js';
 import { table } from '../parts.js';
 import { haveSameUnit } from '../reading/datatypes.js';
 import { join } from '../reading/json.js';
-import { categoryOf, formatReferenceRanges, formatResult, formatResultTime, groupResults, interpretResult } from '../reading/observation.js';
+import { categoryOf, formatReferenceRanges, formatResult, formatResultTime, interpretResult } from '../reading/observation.js';
+import { groupResults } from '../reading/series.js';
 import { clinicalDate, formatDate } from '../reading/time.js';
 import { emptyText, partWithAction } from './lists.js';
 import { labels } from './words.js';
 
 /** @typedef {import('../view.js').Entry} Entry */
 /** @typedef {import('../view.js').View} View */
-/** @typedef {import('../reading/observation.js').Series<Entry>} Series */
+/** @typedef {import('../reading/series.js').Series<Entry>} Series */
 /** @typedef {keyof typeof labels.categories} Category */
 
 const MAX_EARLIER_VALUES = 4;
