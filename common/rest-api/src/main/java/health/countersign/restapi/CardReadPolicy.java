@@ -4,7 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.api.ApiScopes;
-import health.countersign.member.view.CardJsonRenderer;
+import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScope;

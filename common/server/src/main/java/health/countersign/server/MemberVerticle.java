@@ -8,7 +8,7 @@ import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.view.ReadModelReadiness;
+import health.countersign.member.readmodel.ReadModelReadiness;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.PrivacyMode;

@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import io.vertx.core.AbstractVerticle;
 import java.time.Clock;
 import java.util.Arrays;
@@ -114,6 +115,12 @@ final class ArchitectureRules {
             .should()
             .beFreeOfCycles()
             .because("packages that depend on each other are effectively one package");
+
+    @ArchTest
+    static final ArchRule REPORTS_ARE_APART_FROM_UPDATES = CompositeArchRule.of(
+                    independent("member.readmodel", "member.report"))
+            .and(independent("member.report", "member.readmodel"))
+            .because("the read model must not depend on who asks, and rendering a response must not change it");
 
     @ArchTest
     static final ArchRule KAFKA_CLIENT_IS_CONFINED = confinedTo(
@@ -261,6 +268,16 @@ final class ArchitectureRules {
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(types, moreTypes))
                 .because(reason);
+    }
+
+    private static ArchRule independent(String origin, String target) {
+        return noClasses()
+                .that()
+                .resideInAPackage(in(origin))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(in(target))
+                .allowEmptyShould(true);
     }
 
     private static boolean readsTheClock(JavaAccess<?> call) {

@@ -15,7 +15,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class RulesCanFailTest {
     private static final JavaClasses BROKEN = new ClassFileImporter()
-            .importPackages("health.countersign.domain.broken", "health.countersign.medical.broken");
+            .importPackages(
+                    "health.countersign.domain.broken",
+                    "health.countersign.medical.broken",
+                    "health.countersign.member.report.broken");
 
     @ParameterizedTest
     @MethodSource("rules")
@@ -29,6 +32,7 @@ class RulesCanFailTest {
                 ArchitectureRules.PRODUCT_IS_SELF_CONTAINED,
                 ArchitectureRules.DOMAIN_IS_PURE,
                 ArchitectureRules.NO_CYCLES,
+                ArchitectureRules.REPORTS_ARE_APART_FROM_UPDATES,
                 ArchitectureRules.KAFKA_CLIENT_IS_CONFINED,
                 ArchitectureRules.STREAMS_IS_CONFINED,
                 ArchitectureRules.BROKER_IS_CONFINED,

@@ -1,6 +1,6 @@
 package health.countersign.member.api;
 
-import health.countersign.member.view.ReadModelReadiness;
+import health.countersign.member.readmodel.ReadModelReadiness;
 import health.countersign.platform.http.ProblemException;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;

@@ -3,9 +3,9 @@ package health.countersign.member.api;
 import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.report.ProposalStatusRenderer;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.member.view.ProposalStatusRenderer;
 import health.countersign.platform.auth.PrivacyMode;
 import java.time.InstantSource;
 

@@ -7,8 +7,6 @@ import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
-import health.countersign.member.view.CitationProofIssuer;
-import health.countersign.member.view.CitedContentCache;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.ProblemException;

@@ -4,7 +4,7 @@ import health.countersign.billing.BillingRules;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.insurance.InsuranceRules;
 import health.countersign.medical.MedicalRules;
-import health.countersign.member.view.FindingCatalog;
+import health.countersign.member.report.FindingCatalog;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
 import java.io.IOException;

@@ -1,0 +1,90 @@
+package health.countersign.member.report;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.ReviewFinding;
+import health.countersign.domain.ReviewResponse;
+import health.countersign.domain.ReviewResponse.Approval;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.ReviewResponseTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Renders the reviewers' remarks on a card's entries as JSON. A remark is a non-blocking review finding that an
+ * organization attached to its approval.
+ */
+final class ApprovalRemarkRenderer {
+    private final LocalMember self;
+    private final FindingCatalog catalog;
+    private final Map<ChangeId, List<Approval>> logged;
+    private final Map<ChangeId, List<Approval>> cache = new HashMap<>();
+
+    ApprovalRemarkRenderer(LocalMember self, FindingCatalog catalog, SqlSession session, CardId card) {
+        this.self = self;
+        this.catalog = catalog;
+        this.logged = new ReviewResponseTable(session)
+                .ofCard(card).stream()
+                        .flatMap(response -> response.fold(Stream::of, refusal -> Stream.<Approval>empty()))
+                        .filter(approval -> !approval.remarks().isEmpty())
+                        .collect(Collectors.groupingBy(Approval::change));
+    }
+
+    /**
+     * Returns the reviewers' remarks on one entry of a change, together with their remarks on the whole change. JSON
+     * pointers in the remarks are relative to the entry's resource.
+     *
+     * <p>Remarks are attached to approvals. Approvals are read from both Kafka and the ledger, because either source
+     * can be incomplete.
+     *
+     * @param header supplies the change's header; called only if an approval was found in Kafka but not on the ledger
+     * @param onLedger the approvals recorded on the ledger; Kafka may no longer retain them
+     * @param index the index of the entry in its change
+     */
+    ArrayNode of(ChangeId change, Supplier<Header> header, List<Approval> onLedger, int index) {
+        ArrayNode nodes = JsonNodeFactory.instance.arrayNode();
+        cache.computeIfAbsent(change, id -> approvalsWithRemarks(id, header, onLedger))
+                .forEach(each -> add(nodes, each, index));
+        return nodes;
+    }
+
+    /** Returns all valid approvals of a change that have remarks. */
+    private List<Approval> approvalsWithRemarks(ChangeId change, Supplier<Header> header, List<Approval> onLedger) {
+        Stream<Approval> others = logged.getOrDefault(change, List.of()).stream()
+                .filter(approval ->
+                        onLedger.stream().map(ReviewResponse::organization).noneMatch(approval.organization()::equals))
+                .filter(approval -> self.epochs().anyMatch(check -> check.isValidResponse(approval, header.get())));
+        return Stream.concat(onLedger.stream(), others)
+                .filter(approval -> !approval.remarks().isEmpty())
+                .toList();
+    }
+
+    private void add(ArrayNode nodes, Approval approval, int index) {
+        List<ReviewFinding> remarks = approval.remarks().stream()
+                .flatMap(remark -> relativeToEntry(remark, index).stream())
+                .toList();
+        catalog.findings(remarks)
+                .forEach(remark -> nodes.addObject()
+                        .put("organization", approval.organization().value())
+                        .setAll((ObjectNode) remark));
+    }
+
+    private static Optional<ReviewFinding> relativeToEntry(ReviewFinding remark, int index) {
+        String entry = "/entries/" + index;
+        String pointer = remark.pointer();
+        if (pointer.equals(entry) || pointer.startsWith(entry + "/")) {
+            return Optional.of(new ReviewFinding(remark.code(), pointer.substring(entry.length())));
+        }
+        return pointer.startsWith("/entries/") ? Optional.empty() : Optional.of(ReviewFinding.of(remark.code()));
+    }
+}

@@ -1,0 +1,57 @@
+package health.countersign.member.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Digest;
+import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.StoredProposal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Calculates the revision of a card, an opaque value that changes when the caller should read the card again. Changes
+ * that are hidden from the caller do not affect the revision, so it does not reveal that they exist.
+ */
+public record CardRevisionCalculator(LocalMember self, ResourceAccessPolicy access) {
+    /** Returns the revision as 64 hexadecimal digits. */
+    public String of(CardId card) {
+        SqlSession session = access.session();
+        List<StoredProposal.Summary> changes = new ArrayList<>(new ProposalTable(session).ofCard(card));
+        Collections.reverse(changes);
+        List<String> parts = new ArrayList<>();
+        changes.stream()
+                .filter(this::isVisible)
+                .findFirst()
+                .ifPresent(newest -> parts.add("newest " + newest.change().hex()));
+        changes.stream()
+                .filter(change -> !change.state().isFinal() && isVisible(change))
+                .forEach(pending -> parts.add("pending " + pending.change().hex()));
+        new MissingContentTable(session)
+                .of(card).stream()
+                        .filter(access::reports)
+                        .forEach(missing ->
+                                parts.add("missing " + missing.change().hex()));
+        new LinkedCardFinder(session)
+                .of(card).stream()
+                        .filter(access::lists)
+                        .sorted()
+                        .forEach(linked -> parts.add("linked " + linked.value()));
+        access.lock(card).ifPresent(cause -> parts.add("locked " + cause.wire()));
+        return Digest.of(String.join("\n", parts).getBytes(UTF_8)).hex();
+    }
+
+    private boolean isVisible(StoredProposal.Summary change) {
+        return new ProposalTable(access.session())
+                        .find(change.change())
+                        .filter(proposal -> self.isInvolved(proposal.header()))
+                        .isPresent()
+                && new ChangeReportFilter(self, access).lists(change.change());
+    }
+}
