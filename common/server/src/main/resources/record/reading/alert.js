@@ -2,8 +2,9 @@
 
 import { codesIn, formatConcept, HL7, LOINC, SNOMED, systemOf } from './datatypes.js';
 import { distinct, lookup, many, textOf } from './json.js';
-import { isInactive } from './status.js';
+import { resolution } from './resolution.js';
 import { hasEnded } from './time.js';
+import { isDoubted } from './uncertainty.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -66,8 +67,8 @@ export const isAdvanceDirective = (resource) => resource.resourceType === 'Conse
  * @type {(resource: Json, now: number) => boolean}
  */
 export const isAlert = (resource, now) => (resource.resourceType === 'Flag' || isAdvanceDirective(resource) || statesResuscitationStatus(resource) || decidesOnCpr(resource))
-  && !ENDED_STATUSES.includes(resource.status) && !isInactive(resource)
-  && !hasEnded(resource.period ?? resource.provision?.period ?? resource.occurrencePeriod ?? resource.effectivePeriod, now);
+  && !ENDED_STATUSES.includes(resource.status) && !resolution(resource, now).isPast
+  && (isDoubted(resource) || !hasEnded(resource.period ?? resource.provision?.period ?? resource.occurrencePeriod ?? resource.effectivePeriod, now));
 
 /**
  * Returns the treatments that an advance directive permits or refuses. A code such as "Not for resuscitation" is already a

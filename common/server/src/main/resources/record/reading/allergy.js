@@ -1,8 +1,9 @@
 // Reads an AllergyIntolerance. A statement such as "No known allergies" is not an allergy.
 
-import { codesIn, formatCode, formatConcept, formatConcepts, HL7, realCodings } from './datatypes.js';
+import { codesIn, formatCode, formatConcept, formatConcepts, HL7, isStated, realCodings, systemOf } from './datatypes.js';
 import { distinct, extension, join, lookup, many, textOf } from './json.js';
-import { absenceStatement, isInactive, modifiers } from './status.js';
+import { hasReaction, resolution } from './resolution.js';
+import { absenceStatement, modifiers } from './status.js';
 import { EXPOSURE_RISK, title } from './title.js';
 import { terms } from './words.js';
 
@@ -11,7 +12,16 @@ import { terms } from './words.js';
 /** @typedef {import('./reading.js').Findings} Findings */
 
 /** The exact texts with which systems that do not code allergies record that none is known. */
-const ABSENCE_TEXT = /^(nk[dfm]?a|n(o|il) known|no (known )?((drug|medication|food|active) )?allerg(y|ies)|keine (bekannten )?allergien?( bekannt)?)$/i;
+const ABSENCE_TEXT = /^(nk[defm]?a|none( known)?|n(o|il) known|(no|denies) ((drug|medication|food|active) )?allerg(y|ies)|no known ([a-z]+[ /,]+){0,4}allerg(y|ies)( or intolerances?)?|keine (bekannten )?allergien?( bekannt)?)( \(nk[defm]?a\))?\.?$/i;
+
+/** The exact texts with which systems record that nobody knows whether the patient has allergies. */
+const NOT_ASSESSED_TEXT = /^((unable to|cannot|could not) (assess|obtain)( allerg(y|ies))?|uta|(allerg(y|ies) )?not (yet )?(assessed|asked|recorded|documented|on file)|no (allergy )?information( available)?|allerg(y status|y history|ies) unknown|unknown allerg(y status|y history|ies)|nicht (erhoben|erhebbar))\.?$/i;
+
+/** These texts can also stand for an allergy to an unknown substance. */
+const UNKNOWN_TEXT = /^(unknown|not known|unbekannt)\.?$/i;
+
+/** Every code of these systems names a substance or a product. */
+const SUBSTANCE_SYSTEMS = ['http://www.nlm.nih.gov/research/umls/rxnorm', 'http://www.whocc.no/atc', 'http://fdasis.nlm.nih.gov'];
 
 /** @type {(allergy: Json) => boolean} */
 const hasNoExposureRisk = (allergy) => codesIn(extension(extension(allergy, EXPOSURE_RISK), 'exposureRisk')?.valueCodeableConcept,
@@ -20,12 +30,24 @@ const hasNoExposureRisk = (allergy) => codesIn(extension(extension(allergy, EXPO
 /**
  * Every coding must agree, because one without a display name could be an allergen.
  *
- * @type {(concept: Json) => boolean}
+ * @type {(concept: Json, wording: RegExp) => boolean}
  */
-const isWordedAsAbsence = (concept) => [formatConcept(concept), ...realCodings(concept).map((coding) => textOf(coding.display))].every((text) => ABSENCE_TEXT.test(text.trim()));
+const isWordedAs = (concept, wording) => isStated(concept)
+  && [formatConcept(concept), ...realCodings(concept).map((coding) => textOf(coding.display))].every((text) => wording.test(text.trim()));
 
 /** @type {(allergy: Json) => boolean} */
-const statesAbsence = (allergy) => Boolean(absenceStatement(allergy.code)) || hasNoExposureRisk(allergy) || isWordedAsAbsence(allergy.code);
+const statesAbsence = (allergy) => Boolean(absenceStatement(allergy.code)) || hasNoExposureRisk(allergy) || isWordedAs(allergy.code, ABSENCE_TEXT);
+
+/** @type {(allergy: Json) => boolean} */
+const statesIgnorance = (allergy) => isWordedAs(allergy.code, NOT_ASSESSED_TEXT) || (isWordedAs(allergy.code, UNKNOWN_TEXT) && allergy.criticality !== 'high');
+
+/**
+ * Names the substances that are coded beside a statement such as "No known allergies".
+ *
+ * @type {(concept: Json) => string}
+ */
+const codedSubstances = (concept) => (absenceStatement(concept)
+  ? formatConcepts(realCodings(concept).filter((coding) => SUBSTANCE_SYSTEMS.includes(systemOf(coding))).map((coding) => ({ coding }))) : '');
 
 /** @type {(reaction: Json, allergen: string) => string} */
 function formatReaction(reaction, allergen) {
@@ -37,19 +59,27 @@ function formatReaction(reaction, allergen) {
 /** @type {(allergy: Json, context: Context) => Findings} */
 export function readAllergy(allergy, context) {
   const reactions = distinct(many(allergy.reaction).map((reaction) => formatReaction(reaction, title(allergy, context))));
-  // A recorded reaction or an unknown modifier contradicts the statement that there is no allergy.
-  const isContradicted = many(allergy.reaction).some((reaction) => reaction.substance || reaction.severity) || allergy.criticality === 'high' || modifiers(allergy).length > 0;
+  const substances = codedSubstances(allergy.code);
+  // A criticality is no evidence of an allergy: some systems give every entry one.
+  const hasEvidence = hasReaction(allergy) || Boolean(substances);
   const wording = textOf(allergy.code?.text).trim();
-  const isAbsence = statesAbsence(allergy) && !isContradicted;
-  const group = (isInactive(allergy) && 'past') || (isAbsence ? 'absent' : 'current');
+  const isAbsence = (statesAbsence(allergy) || statesIgnorance(allergy)) && !hasEvidence && modifiers(allergy).length === 0;
+  const { isPast, label } = resolution(allergy, context.now);
+  const group = (isPast && 'past') || (isAbsence ? 'absent' : 'current');
   return {
     group,
     severity: group === 'current' && (allergy.criticality === 'high' || many(allergy.reaction).some((reaction) => reaction.severity === 'severe')) ? 'critical' : undefined,
-    labels: [allergy.type === 'intolerance' && terms.intolerance],
+    labels: [
+      label,
+      hasEvidence && statesAbsence(allergy) && terms.uncertain(terms.absenceContradicted),
+      isAbsence && !statesAbsence(allergy) && terms.allergiesNotKnown,
+      allergy.type === 'intolerance' && terms.intolerance,
+    ],
     details: [
       // The title is the standard statement, but the author's text can restrict it.
       absenceStatement(allergy.code) && !ABSENCE_TEXT.test(wording) && wording !== absenceStatement(allergy.code) && wording,
       hasNoExposureRisk(allergy) && terms.noExposureRisk,
+      substances,
       reactions.join('; '),
       !isAbsence && (lookup(terms.criticalities, allergy.criticality) ?? textOf(allergy.criticality)),
     ],

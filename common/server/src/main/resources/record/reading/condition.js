@@ -1,9 +1,10 @@
 // Reads a Condition: whether it is a current problem, and when it began and ended.
 
 import { codesIn, formatConcept, formatConcepts, formatDuration, formatQuantity, formatRange, formatValue, HL7, timeUnitOf } from './datatypes.js';
-import { choice, extension, join, textOf } from './json.js';
-import { absenceStatement, clinicalStatus, isInactive, modifiers } from './status.js';
-import { formatDate, startOf } from './time.js';
+import { choice, extension, join } from './json.js';
+import { resolution } from './resolution.js';
+import { absenceStatement, modifiers } from './status.js';
+import { formatDate } from './time.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -41,17 +42,6 @@ function formatTyped(type, value, phrases) {
 }
 
 /**
- * An explicit active status takes precedence over an abatement, because hiding a problem does more harm than showing it.
- *
- * @type {(condition: Json, now: number) => boolean}
- */
-function hasAbated(condition, now) {
-  const abatement = choice(condition, 'abatement')?.value;
-  return Boolean(abatement) && !['active', 'recurrence', 'relapse'].includes(clinicalStatus(condition))
-    && !(startOf(textOf(abatement) || abatement.end || abatement.start) > now);
-}
-
-/**
  * The diagnosis of one visit often has no status, and nobody ever resolves it.
  *
  * @type {(condition: Json) => boolean}
@@ -65,11 +55,11 @@ function isVisitDiagnosis(condition) {
 export function readCondition(condition, context) {
   const isAbsence = Boolean(absenceStatement(condition.code)) && modifiers(condition).length === 0;
   const recorded = formatDate(condition.recordedDate);
-  const isPast = isInactive(condition) || hasAbated(condition, context.now);
+  const { isPast, label } = resolution(condition, context.now);
   const onset = isPast && condition.onsetDateTime ? terms.boundaries.onset.other(formatDate(condition.onsetDateTime)) : formatBoundary(condition, 'onset');
   return {
     group: (isPast && 'past') || (isAbsence ? 'absent' : 'current'),
-    labels: [isVisitDiagnosis(condition) && terms.visitDiagnosis],
+    labels: [label, isVisitDiagnosis(condition) && terms.visitDiagnosis],
     details: [
       formatConcept(condition.severity),
       formatConcepts(condition.bodySite),

@@ -24,14 +24,13 @@ function formatSpan(least, most, unit) {
   return amount && join(' ', [amount, lookup(terms.timeUnits, unit)?.[amount === '1' ? 0 : 1] ?? textOf(unit)]);
 }
 
-/** @type {(repeat: Json) => string} */
-function formatFrequency({ frequency, frequencyMax, period, periodMax, periodUnit, when, timeOfDay, dayOfWeek }) {
-  const stated = frequency === undefined && frequencyMax !== undefined ? terms.upTo(formatNumber(frequencyMax)) : upTo(frequency, frequencyMax);
+/** @type {(repeat: Json, isWorded: boolean) => string} */
+function formatFrequency({ frequency, frequencyMax, period, periodMax, periodUnit, when, timeOfDay, dayOfWeek }, isWorded) {
+  const times = frequency === undefined && frequencyMax !== undefined ? terms.upTo(formatNumber(frequencyMax)) : upTo(frequency, frequencyMax);
   const interval = formatSpan(period, periodMax, periodUnit);
-  if (!interval) return stated && terms.times(stated);
-  // Without a frequency, a list of times or days determines how often the event occurs.
-  const isListed = [when, timeOfDay, dayOfWeek].some((list) => many(list).length > 1);
-  const times = stated || (isListed ? '' : '1');
+  if (!interval) return times && terms.times(times);
+  // Some systems send the length of a course as the period. FHIR's default of once per period would contradict the prescriber's words.
+  if (!times && isWorded && [when, timeOfDay, dayOfWeek].flatMap(many).length === 0) return terms.periodOnly(interval);
   const adverb = upTo(period, periodMax) === '1' && lookup(terms.everyUnit, periodUnit);
   if (adverb && (times !== '1' || lookup(DAYS, periodUnit) === undefined || DAYS[periodUnit] >= 1)) return join(' ', [times && terms.times(times), adverb]);
   return join(' ', [times && times !== '1' && terms.times(times), adverb || terms.every(interval)]);
@@ -49,8 +48,13 @@ function formatTimingCode(timing) {
   return textOf(timing.code?.text) || lookup(terms.abbreviations, abbreviation) || formatConcept(timing.code);
 }
 
-/** @type {(timing: Json) => string} */
-export function formatTiming(timing) {
+/**
+ * Formats a Timing.
+ *
+ * @param {Json} timing
+ * @param {boolean} hasText whether the prescriber's own words accompany the timing
+ */
+export function formatTiming(timing, hasText = false) {
   const repeat = timing?.repeat ?? {};
   const times = many(repeat.timeOfDay).map((each) => textOf(each).replace(/^(\d\d:\d\d):00$/, '$1'));
   const days = many(repeat.dayOfWeek).map((each) => lookup(terms.weekdays, each) ?? textOf(each));
@@ -58,7 +62,7 @@ export function formatTiming(timing) {
   const count = upTo(repeat.count, repeat.countMax);
   const bounds = formatDuration(repeat.boundsDuration) || formatRange(repeat.boundsRange, formatDuration);
   return join(' ', distinct([
-    formatFrequency(repeat),
+    formatFrequency(repeat, hasText || Boolean(timing?.code)),
     timing?.code && formatTimingCode(timing),
     days.length > 0 && (repeat.periodUnit === 'd' && days.length < 7 ? terms.onlyOn : terms.on)(days.join(', ')),
     formatWhen(repeat),
@@ -117,7 +121,7 @@ export function formatDosage(recorded) {
   const amounts = many(dosage.doseAndRate ?? dosage);
   const reason = formatConcept(dosage.asNeededCodeableConcept);
   const structured = join(', ', [
-    join(' ', [join(' / ', amounts.map((amount) => formatAmount(amount, amounts.length > 1))), formatTiming(dosage.timing)]),
+    join(' ', [join(' / ', amounts.map((amount) => formatAmount(amount, amounts.length > 1))), formatTiming(dosage.timing, Boolean(textOf(dosage.text) || textOf(dosage.patientInstruction)))]),
     reason ? terms.asNeededFor(reason) : dosage.asNeededBoolean === true && terms.asNeeded,
     ...[dosage.route, dosage.site, dosage.method].map(formatConcept),
     ...formatLimits(dosage),

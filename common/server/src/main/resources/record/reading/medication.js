@@ -5,18 +5,25 @@ import { courseLength, durationMillis, formatDosages } from './dosage.js';
 import { extension, many, textOf } from './json.js';
 import { isDeceased } from './patient.js';
 import { absenceStatement, isReported, isTentative, modifiers } from './status.js';
-import { DAY_MILLIS, endOf, formatDate, hasEnded, startOf, startsLater } from './time.js';
+import { DAY_MILLIS, endOf, formatDate, hasEnded, isAfter, startOf, startsLater } from './time.js';
 import { referenceTitle, resolve } from './title.js';
+import { isDoubted } from './uncertainty.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
 /** @typedef {import('./reading.js').Context} Context */
 /** @typedef {import('./reading.js').Findings} Findings */
 
-const ENDED_STATUSES = ['completed', 'stopped', 'cancelled', 'entered-in-error'];
+/** These statuses record a decision, which takes precedence over the planned dates. */
+const STOPPED_STATUSES = ['stopped', 'cancelled', 'entered-in-error'];
 
-/** An order does not say when the patient started, so a course that should have ended stays visible for this long. */
+const SOURCE_DOCUMENT_TIME = 'https://countersign.health/source-document-time';
+
+/** An order does not say when the patient started, so a supply is not in doubt until this long after its end. */
 const LATE_START_MILLIS = 90 * DAY_MILLIS;
+
+/** An entry that is written this soon after its end, such as the record of a single dose, does not contradict the end. */
+const RECORDING_DELAY_MILLIS = DAY_MILLIS;
 
 /** A smaller supply indicates a short course. A larger one is usually renewed without a new entry. */
 const LONG_TERM_SUPPLY_MILLIS = 28 * DAY_MILLIS;
@@ -51,41 +58,82 @@ const dosagesOf = (resource) => many(resource.dosageInstruction ?? resource.dosa
 /** @type {(timing: Json, now: number) => boolean} */
 const hasOnlyPastDates = (timing, now) => many(timing?.event).length > 0 && !timing.repeat && !timing.code && many(timing.event).every((date) => endOf(date) <= now);
 
+/** @typedef {{group: Findings['group'], label?: string}} Classification */
+
+/** @type {(resource: Json) => Json[]} */
+const boundsOf = (resource) => dosagesOf(resource).map((dosage) => dosage.timing?.repeat?.boundsPeriod);
+
 /**
- * Returns where a medication stands in time, if its dates or its duration say that it is not taken today.
+ * Returns the reason for doubt if a medication was listed as active after an instant at which it should have ended.
  *
- * @type {(resource: Json, now: number) => {group: 'uncertain' | 'past', label: string} | undefined}
+ * @type {(resource: Json, end: number) => string | undefined}
  */
-function schedule(resource, now) {
-  const bounds = dosagesOf(resource).map((dosage) => dosage.timing?.repeat?.boundsPeriod);
+function listedAfter(resource, end) {
+  const document = extension(resource, SOURCE_DOCUMENT_TIME);
+  const date = [resource.dateAsserted, resource.authoredOn, document?.valueDateTime ?? document?.valueInstant].find((each) => startOf(each) >= end + RECORDING_DELAY_MILLIS);
+  return date && resource.status === 'active' ? terms.activeAfterEnd(formatDate(date)) : undefined;
+}
+
+/**
+ * Classifies a medication that has a recorded end: the status `completed`, or an end date that has passed.
+ *
+ * @type {(resource: Json, now: number) => Classification | undefined}
+ */
+function classifyByEnd(resource, now) {
+  const bounds = boundsOf(resource);
+  const isCompleted = resource.status === 'completed';
+  const isOver = hasEnded(periodOfUse(resource), now) || (bounds.length > 0 && bounds.every((each) => hasEnded(each, now)));
+  if (!isCompleted && !isOver) return undefined;
+  const periods = [periodOfUse(resource), ...bounds];
+  const running = periods.find((each) => startOf(each?.end) > now);
+  const lastEnd = periods.reduce((last, each) => (endOf(each?.end) > last ? endOf(each.end) : last), -Infinity);
+  const reason = (running && terms.endsLater(formatDate(running.end)))
+    || (!isCompleted && periods.some((each) => isAfter(each?.start, each?.end)) && terms.endsBeforeStart)
+    || listedAfter(resource, lastEnd);
+  if (reason) return { group: 'uncertain', label: terms.uncertain(reason) };
+  return isDoubted(resource) && !(isCompleted && isOver) ? { group: 'uncertain' } : { group: 'past', label: terms.ended };
+}
+
+/**
+ * Returns why a medication without a recorded end may not be taken today. A computed end never makes it past.
+ *
+ * @type {(resource: Json, now: number) => string | undefined}
+ */
+function scheduleDoubt(resource, now) {
+  const bounds = boundsOf(resource);
   const validity = resource.dispenseRequest?.validityPeriod;
-  if (hasEnded(periodOfUse(resource), now) || (bounds.length > 0 && bounds.every((each) => hasEnded(each, now)))) return { group: 'past', label: terms.ended };
   const effective = periodOfUse(resource) ?? { start: resource.effectiveDateTime };
   const [first] = [[effective], bounds, [validity]].find((periods) => periods.length > 0 && periods.every((each) => startsLater(each, now)))
     ?.toSorted((one, other) => startOf(one.start) - startOf(other.start)) ?? [];
-  if (first) return { group: 'uncertain', label: terms.starts(formatDate(first.start)) };
+  if (first) return terms.starts(formatDate(first.start));
   const start = effective.start ?? bounds[0]?.start ?? validity?.start ?? resource.authoredOn;
   // A refill can repeat a course.
   const fills = 1 + (resource.dispenseRequest?.numberOfRepeatsAllowed ?? 0);
   const end = endOf(start) + courseLength(dosagesOf(resource)) * fills;
-  if (end <= now) return end + LATE_START_MILLIS <= now ? { group: 'past', label: terms.courseEnded } : { group: 'uncertain', label: terms.courseProbablyEnded };
-  if (hasEnded(validity, now)) return { group: 'uncertain', label: terms.prescriptionExpired(formatDate(validity.end)) };
-  if (dosagesOf(resource).length > 0 && dosagesOf(resource).every((dosage) => hasOnlyPastDates(dosage.timing, now))) return { group: 'uncertain', label: terms.courseProbablyEnded };
+  if (end <= now) {
+    const reason = listedAfter(resource, end);
+    return reason ? terms.uncertain(reason) : terms.courseProbablyEnded;
+  }
+  if (hasEnded(validity, now)) return terms.prescriptionExpired(formatDate(validity.end));
+  if (dosagesOf(resource).length > 0 && dosagesOf(resource).every((dosage) => hasOnlyPastDates(dosage.timing, now))) return terms.courseProbablyEnded;
   const supply = durationMillis(resource.dispenseRequest?.expectedSupplyDuration) * fills;
-  return supply < LONG_TERM_SUPPLY_MILLIS && endOf(start) + supply + LATE_START_MILLIS <= now ? { group: 'uncertain', label: terms.supplyProbablyEnded } : undefined;
+  return supply < LONG_TERM_SUPPLY_MILLIS && endOf(start) + supply + LATE_START_MILLIS <= now ? terms.supplyProbablyEnded : undefined;
 }
 
-/** @type {(resource: Json, context: Context) => {group: Findings['group'], label?: string}} */
+/** @type {(resource: Json, context: Context) => Classification} */
 function classify(resource, context) {
-  if (ENDED_STATUSES.includes(resource.status)) return { group: 'past', label: resource.status === 'completed' ? terms.ended : undefined };
+  if (STOPPED_STATUSES.includes(resource.status)) return { group: 'past' };
+  const ended = classifyByEnd(resource, context.now);
+  if (ended?.group === 'past') return ended;
   const concept = resource.medicationCodeableConcept ?? resolve(resource.medicationReference, resource, context)?.code;
   if (absenceStatement(concept) && modifiers(resource).length === 0) return { group: 'absent' };
   if (isDeceased(context.patient)) return { group: 'past', label: terms.openAtDeath };
-  const scheduled = schedule(resource, context.now);
-  if (scheduled) return scheduled;
+  if (ended) return ended;
+  const doubt = scheduleDoubt(resource, context.now);
+  if (doubt) return { group: 'uncertain', label: doubt };
   if (resource.status !== 'active') return { group: 'uncertain', label: resource.status ? undefined : terms.statusUnknown };
-  if (resource.doNotPerform === true || isTentative(resource) || nonadherence(resource) || modifiers(resource).length > 0) return { group: 'uncertain' };
-  return { group: 'current' };
+  const isQualified = resource.doNotPerform === true || isTentative(resource) || nonadherence(resource) || modifiers(resource).length > 0;
+  return { group: isQualified || isDoubted(resource) ? 'uncertain' : 'current' };
 }
 
 /** @type {(resource: Json, context: Context) => Findings} */

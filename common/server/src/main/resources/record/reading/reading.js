@@ -15,6 +15,7 @@ import { formatDeath, formatTelecom } from './patient.js';
 import { qualifiers } from './status.js';
 import { clinicalDate, formatDate } from './time.js';
 import { title } from './title.js';
+import { statedDoubts } from './uncertainty.js';
 import { readVisit } from './visit.js';
 import { terms } from './words.js';
 
@@ -110,7 +111,7 @@ export function read(resource, context = emptyContext()) {
     title: title(resource, context),
     group,
     severity,
-    labels: distinct([...qualifiers(resource), ...labels]),
+    labels: distinct([...qualifiers(resource), ...statedDoubts(resource), ...labels]),
     details: distinct([...details, ...readUncoded(resource)]),
     notes: distinct(many(resource.note).map((note) => textOf(note.text))),
   };

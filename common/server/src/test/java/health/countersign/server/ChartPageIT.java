@@ -72,7 +72,7 @@ class ChartPageIT extends MemberApiTestBase {
         assertThat(summary(MEDICATIONS)).containsText("No current medications recorded.");
         assertRow(MEDICATIONS, "Warfarin", "proposed, not ordered");
         assertRow(MEDICATIONS, "Apixaban", "starts Sep 1, 2027");
-        assertRow(MEDICATIONS, "Amoxicillin", "course ended", "for 7 days", "2019");
+        assertRow(MEDICATIONS, "Amoxicillin", "course probably ended", "for 7 days", "2019");
         assertRow(MEDICATIONS, "Lithium", "status unknown");
     }
 

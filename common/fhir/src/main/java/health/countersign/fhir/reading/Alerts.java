@@ -58,9 +58,10 @@ public final class Alerts {
                 || concernsResuscitation(resource.path("valueCodeableConcept"));
         return qualifies
                 && !ENDED_STATUSES.contains(text(resource, "status"))
-                && !StatusReader.isInactive(resource)
-                && !context.hasEnded(
-                        firstPresent(resource, "period", "provision/period", "occurrencePeriod", "effectivePeriod"));
+                && !Resolution.of(resource, context).isPast()
+                && (Uncertainty.isDoubted(resource)
+                        || !context.hasEnded(firstPresent(
+                                resource, "period", "provision/period", "occurrencePeriod", "effectivePeriod")));
     }
 
     /** Returns whether a resource is a Consent that records an advance directive, and so does not control access. */

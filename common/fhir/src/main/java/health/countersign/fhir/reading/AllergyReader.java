@@ -7,7 +7,6 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
 import static health.countersign.fhir.reading.FhirJson.extension;
 import static health.countersign.fhir.reading.FhirJson.flatten;
-import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.distinct;
@@ -19,49 +18,43 @@ import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads an AllergyIntolerance. A statement such as "No known allergies" is not an allergy. */
 final class AllergyReader {
     private static final String EXPOSURE_RISK =
             "http://hl7.org/fhir/StructureDefinition/allergyintolerance-substanceExposureRisk";
-    /** The exact texts with which systems that do not code allergies record that none is known. */
-    private static final Pattern ABSENCE_TEXT = Pattern.compile(
-            "nk[dfm]?a|n(o|il) known|no (known )?((drug|medication|food|active) )?allerg(y|ies)"
-                    + "|keine (bekannten )?allergien?( bekannt)?",
-            Pattern.CASE_INSENSITIVE);
 
     private AllergyReader() {}
 
     static Findings read(JsonNode allergy, ReadingContext context) {
         String allergen = TitleReader.title(allergy, context);
-        boolean isAbsence = statesAbsence(allergy) && !contradictsAbsence(allergy);
-        Group unlessInactive = isAbsence ? Group.ABSENT : Group.CURRENT;
-        Group group = StatusReader.isInactive(allergy) ? Group.PAST : unlessInactive;
+        String substances = AllergyStatements.codedSubstances(allergy.path("code"));
+        // A criticality is no evidence of an allergy: some systems give every entry one.
+        boolean hasEvidence = Resolution.hasReaction(allergy) || !substances.isEmpty();
+        boolean statesAbsence = AllergyStatements.statesAbsence(allergy.path("code")) || hasNoExposureRisk(allergy);
+        boolean isAbsence = (statesAbsence || AllergyStatements.statesIgnorance(allergy))
+                && !hasEvidence
+                && StatusReader.modifiers(allergy).isEmpty();
+        Resolution resolution = Resolution.of(allergy, context);
+        Group unlessPast = isAbsence ? Group.ABSENT : Group.CURRENT;
+        Group group = resolution.isPast() ? Group.PAST : unlessPast;
+        List<String> reactions = texts(many(allergy, "reaction"), reaction -> formatReaction(reaction, allergen));
         return new Findings(
                 group,
                 group == Group.CURRENT && isHighRisk(allergy) ? Severity.CRITICAL : Severity.NONE,
-                List.of(when(text(allergy, "type").equals("intolerance"), "intolerance")),
                 List.of(
-                        ownWording(allergy.path("code")),
+                        resolution.label(),
+                        when(
+                                hasEvidence && statesAbsence,
+                                Uncertainty.label("a reaction or a substance is recorded as well")),
+                        when(isAbsence && !statesAbsence, "allergy status not known"),
+                        when(text(allergy, "type").equals("intolerance"), "intolerance")),
+                List.of(
+                        AllergyStatements.ownWording(allergy.path("code")),
                         when(hasNoExposureRisk(allergy), "no known risk of a reaction"),
-                        join(
-                                "; ",
-                                distinct(texts(
-                                        many(allergy, "reaction"), reaction -> formatReaction(reaction, allergen)))),
+                        substances,
+                        join("; ", distinct(reactions)),
                         when(!isAbsence, Terms.CRITICALITIES.termOrCode(text(allergy, "criticality")))));
-    }
-
-    /** The title of an absence is the standard statement, but the author's text can restrict it. */
-    private static String ownWording(JsonNode code) {
-        String statement = StatusReader.absenceStatement(code);
-        String wording = text(code, "text").strip();
-        return when(
-                !statement.isEmpty()
-                        && !wording.equals(statement)
-                        && !ABSENCE_TEXT.matcher(wording).matches(),
-                wording);
     }
 
     static String allergenWithoutCode(JsonNode allergy) {
@@ -84,27 +77,6 @@ final class AllergyReader {
         return text(allergy, "criticality").equals("high")
                 || many(allergy, "reaction").stream()
                         .anyMatch(reaction -> text(reaction, "severity").equals("severe"));
-    }
-
-    private static boolean statesAbsence(JsonNode allergy) {
-        JsonNode code = allergy.path("code");
-        return !StatusReader.absenceStatement(code).isEmpty() || hasNoExposureRisk(allergy) || isWordedAsAbsence(code);
-    }
-
-    /** Every coding must agree, because one without a display name could be an allergen. */
-    private static boolean isWordedAsAbsence(JsonNode concept) {
-        return Stream.concat(
-                        Stream.of(formatConcept(concept)),
-                        Codings.realCodings(concept).stream().map(coding -> text(coding, "display")))
-                .allMatch(name -> ABSENCE_TEXT.matcher(name.strip()).matches());
-    }
-
-    /** A recorded reaction or an unknown modifier contradicts the statement that there is no allergy. */
-    private static boolean contradictsAbsence(JsonNode allergy) {
-        return many(allergy, "reaction").stream()
-                        .anyMatch(reaction -> has(reaction, "substance") || has(reaction, "severity"))
-                || isHighRisk(allergy)
-                || !StatusReader.modifiers(allergy).isEmpty();
     }
 
     private static String formatReaction(JsonNode reaction, String allergen) {

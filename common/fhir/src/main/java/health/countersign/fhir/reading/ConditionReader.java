@@ -24,12 +24,9 @@ import static health.countersign.fhir.reading.Texts.when;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.reading.FhirJson.Choice;
 import java.util.List;
-import java.util.Set;
 
 /** Reads a Condition: whether it is a current problem, and when it began and ended. */
 final class ConditionReader {
-    private static final Set<String> ACTIVE_STATUSES = Set.of("active", "recurrence", "relapse");
-
     private static final String GERMAN_LIFE_STAGE = "http://fhir.de/StructureDefinition/lebensphase";
 
     private ConditionReader() {}
@@ -39,23 +36,26 @@ final class ConditionReader {
                 !StatusReader.absenceStatement(condition.path("code")).isEmpty()
                         && StatusReader.modifiers(condition).isEmpty();
         Group unlessPast = isAbsence ? Group.ABSENT : Group.CURRENT;
-        Group group = StatusReader.isInactive(condition) || hasAbated(condition, context) ? Group.PAST : unlessPast;
+        Resolution resolution = Resolution.of(condition, context);
+        Group group = resolution.isPast() ? Group.PAST : unlessPast;
         String onsetDate = formatDate(text(condition, "onsetDateTime"));
-        return Findings.of(
+        return new Findings(
                 group,
-                when(isVisitDiagnosis(condition), "visit diagnosis"),
-                formatConcept(condition.path("severity")),
-                formatConcepts(condition.path("bodySite")),
-                formatConcepts(flatten(many(condition, "stage"), "summary")),
-                firstOf(
-                        when(group == Group.PAST, prefixed("onset: ", onsetDate)),
-                        formatBoundary(condition, "onset", context),
-                        prefixed("onset: ", lifeStage(condition, "onset")),
-                        when(group == Group.CURRENT, "onset unknown")),
-                firstOf(
-                        formatBoundary(condition, "abatement", context),
-                        prefixed("end: ", lifeStage(condition, "abatement"))),
-                when(onsetDate.isEmpty(), prefixed("recorded ", formatDate(text(condition, "recordedDate")))));
+                Severity.NONE,
+                List.of(resolution.label(), when(isVisitDiagnosis(condition), "visit diagnosis")),
+                List.of(
+                        formatConcept(condition.path("severity")),
+                        formatConcepts(condition.path("bodySite")),
+                        formatConcepts(flatten(many(condition, "stage"), "summary")),
+                        firstOf(
+                                when(group == Group.PAST, prefixed("onset: ", onsetDate)),
+                                formatBoundary(condition, "onset", context),
+                                prefixed("onset: ", lifeStage(condition, "onset")),
+                                when(group == Group.CURRENT, "onset unknown")),
+                        firstOf(
+                                formatBoundary(condition, "abatement", context),
+                                prefixed("end: ", lifeStage(condition, "abatement"))),
+                        when(onsetDate.isEmpty(), prefixed("recorded ", formatDate(text(condition, "recordedDate"))))));
     }
 
     /** The diagnosis of one visit often has no status, and nobody ever resolves it. */
@@ -80,15 +80,6 @@ final class ConditionReader {
                 texts(
                         holders,
                         each -> formatConcept(extension(each, GERMAN_LIFE_STAGE).path("valueCodeableConcept"))));
-    }
-
-    /** An explicit active status overrides an abatement, because hiding a problem does more harm than showing it. */
-    private static boolean hasAbated(JsonNode condition, ReadingContext context) {
-        JsonNode abatement = Choice.of(condition, "abatement").value();
-        boolean isRecorded = abatement.isContainerNode() || !Set.of("", "false").contains(text(abatement));
-        return isRecorded
-                && !ACTIVE_STATUSES.contains(StatusReader.clinicalStatus(condition))
-                && !context.isFuture(firstOf(text(abatement), text(abatement, "end"), text(abatement, "start")));
     }
 
     /** Formats {@code onset[x]} or {@code abatement[x]}. */

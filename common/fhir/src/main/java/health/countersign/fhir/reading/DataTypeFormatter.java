@@ -80,7 +80,7 @@ final class DataTypeFormatter {
         return formatCode(text(extension(element, DATA_ABSENT_REASON), "valueCode"));
     }
 
-    private static String formatCoding(JsonNode coding) {
+    static String formatCoding(JsonNode coding) {
         String code = text(coding, "code");
         return firstOf(text(coding, "display"), systemOf(coding).startsWith(HL7) ? formatCode(code) : code);
     }

@@ -65,12 +65,14 @@ final class DosageFormatter {
     /** The prescriber's own text comes first. */
     private static String formatDosage(JsonNode dosage, ReadingContext context) {
         List<JsonNode> amounts = has(dosage, "doseAndRate") ? many(dosage, "doseAndRate") : List.of(dosage);
+        boolean hasText = !firstOf(text(dosage, "text"), text(dosage, "patientInstruction"))
+                .isEmpty();
         String structured = join(
                 ", ",
                 join(
                         " ",
                         join(" / ", texts(amounts, amount -> formatAmount(amount, amounts.size() > 1))),
-                        TimingFormatter.format(dosage.path("timing"), context)),
+                        TimingFormatter.format(dosage.path("timing"), hasText, context)),
                 firstOf(
                         prefixed("as needed for ", formatConcept(dosage.path("asNeededCodeableConcept"))),
                         when(isTrue(dosage, "asNeededBoolean"), "as needed")),

@@ -3,7 +3,6 @@ package health.countersign.fhir.reading;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
 import static health.countersign.fhir.reading.FhirDate.formatDate;
-import static health.countersign.fhir.reading.FhirJson.at;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.isTrue;
 import static health.countersign.fhir.reading.FhirJson.many;
@@ -15,22 +14,14 @@ import static health.countersign.fhir.reading.Texts.texts;
 import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Reads a MedicationRequest or a MedicationStatement, and decides whether the patient takes the medication today. */
 final class MedicationReader {
-    private static final Set<String> ENDED_STATUSES = Set.of("completed", "stopped", "cancelled", "entered-in-error");
-    /** An order does not say when the patient started, so a course that should have ended stays visible this long. */
-    private static final int LATE_START_DAYS = 90;
-
-    /** A smaller supply indicates a short course. A larger one is usually renewed without a new entry. */
-    private static final int LONG_TERM_SUPPLY_DAYS = 28;
-
-    private static final double DAY_MILLIS = 86_400_000;
+    /** These statuses record a decision, which takes precedence over the planned dates. */
+    private static final Set<String> STOPPED_STATUSES = Set.of("stopped", "cancelled", "entered-in-error");
 
     private record Classification(Group group, String label) {}
 
@@ -64,8 +55,13 @@ final class MedicationReader {
 
     private static Classification classify(JsonNode resource, ReadingContext context) {
         String status = text(resource, "status");
-        if (ENDED_STATUSES.contains(status)) {
-            return new Classification(Group.PAST, when(status.equals("completed"), "ended"));
+        if (STOPPED_STATUSES.contains(status)) {
+            return new Classification(Group.PAST, "");
+        }
+        MedicationSchedule schedule = new MedicationSchedule(resource, context);
+        Optional<Classification> ended = classifyByEnd(resource, schedule);
+        if (ended.isPresent() && ended.get().group() == Group.PAST) {
+            return ended.get();
         }
         JsonNode concept = has(resource, "medicationCodeableConcept")
                 ? resource.path("medicationCodeableConcept")
@@ -77,97 +73,35 @@ final class MedicationReader {
         if (new PatientFacts(context.patient(), context).isDeceased()) {
             return new Classification(Group.PAST, "not ended before death");
         }
-        return classifyByDates(resource, context).orElseGet(() -> classifyByStatus(resource, status));
+        return ended.orElseGet(() -> classifyWithoutEnd(resource, schedule.doubt()));
     }
 
-    private static Classification classifyByStatus(JsonNode resource, String status) {
-        if (!status.equals("active")
+    /** Classifies a medication with a recorded end: the status {@code completed}, or an end date that has passed. */
+    private static Optional<Classification> classifyByEnd(JsonNode resource, MedicationSchedule schedule) {
+        boolean isCompleted = text(resource, "status").equals("completed");
+        boolean isOver = schedule.isOver();
+        if (!isCompleted && !isOver) {
+            return Optional.empty();
+        }
+        String contradiction = schedule.contradictionOfEnd();
+        boolean isUncertain = !contradiction.isEmpty() || (Uncertainty.isDoubted(resource) && !(isCompleted && isOver));
+        return Optional.of(
+                isUncertain
+                        ? new Classification(Group.UNCERTAIN, Uncertainty.label(contradiction))
+                        : new Classification(Group.PAST, "ended"));
+    }
+
+    private static Classification classifyWithoutEnd(JsonNode resource, String doubt) {
+        String status = text(resource, "status");
+        if (!doubt.isEmpty()
+                || !status.equals("active")
                 || isTrue(resource, "doNotPerform")
                 || StatusReader.isTentative(resource)
                 || !MedicationExtensions.nonadherence(resource).isEmpty()
-                || !StatusReader.modifiers(resource).isEmpty()) {
-            return new Classification(Group.UNCERTAIN, when(status.isEmpty(), "status unknown"));
+                || !StatusReader.modifiers(resource).isEmpty()
+                || Uncertainty.isDoubted(resource)) {
+            return new Classification(Group.UNCERTAIN, firstOf(doubt, when(status.isEmpty(), "status unknown")));
         }
         return new Classification(Group.CURRENT, "");
-    }
-
-    /** Returns a classification if the dates or the duration of a medication say that it is not taken today. */
-    private static Optional<Classification> classifyByDates(JsonNode resource, ReadingContext context) {
-        List<JsonNode> bounds = DosageFormatter.dosagesOf(resource).stream()
-                .map(dosage -> at(dosage, "timing", "repeat", "boundsPeriod"))
-                .toList();
-        JsonNode period = MedicationExtensions.periodOfUse(resource);
-        if (context.hasEnded(period) || (!bounds.isEmpty() && bounds.stream().allMatch(context::hasEnded))) {
-            return Optional.of(new Classification(Group.PAST, "ended"));
-        }
-        JsonNode validity = at(resource, "dispenseRequest", "validityPeriod");
-        String effective = firstOf(text(period, "start"), text(resource, "effectiveDateTime"));
-        List<String> stepStarts =
-                bounds.stream().map(each -> text(each, "start")).toList();
-        String futureStart = firstOf(texts(
-                List.of(List.of(effective), stepStarts, List.of(text(validity, "start"))),
-                starts -> earliestIfAllFuture(starts, context)));
-        if (!futureStart.isEmpty()) {
-            return Optional.of(new Classification(Group.UNCERTAIN, "starts " + formatDate(futureStart)));
-        }
-        String start = firstOf(
-                effective,
-                stepStarts.stream().findFirst().orElse(""),
-                text(validity, "start"),
-                text(resource, "authoredOn"));
-        return classifyByDuration(resource, start, context);
-    }
-
-    private static Optional<Classification> classifyByDuration(
-            JsonNode resource, String start, ReadingContext context) {
-        List<JsonNode> dosages = DosageFormatter.dosagesOf(resource);
-        // A refill can repeat a course.
-        double fills =
-                1 + at(resource, "dispenseRequest", "numberOfRepeatsAllowed").asDouble(0);
-        double elapsed = daysSince(start, context);
-        double overdue = elapsed - fills * CourseLength.inDays(dosages);
-        if (overdue >= 0) {
-            return Optional.of(
-                    overdue >= LATE_START_DAYS
-                            ? new Classification(Group.PAST, "course ended")
-                            : new Classification(Group.UNCERTAIN, "course probably ended"));
-        }
-        JsonNode validity = at(resource, "dispenseRequest", "validityPeriod");
-        double supply = fills * CourseLength.durationInDays(at(resource, "dispenseRequest", "expectedSupplyDuration"));
-        String doubt = firstOf(
-                when(context.hasEnded(validity), "prescription expired " + formatDate(text(validity, "end"))),
-                when(
-                        !dosages.isEmpty()
-                                && dosages.stream().allMatch(each -> hasOnlyPastDates(each.path("timing"), context)),
-                        "course probably ended"),
-                when(supply < LONG_TERM_SUPPLY_DAYS && elapsed - supply >= LATE_START_DAYS, "supply probably used up"));
-        return doubt.isEmpty() ? Optional.empty() : Optional.of(new Classification(Group.UNCERTAIN, doubt));
-    }
-
-    private static boolean hasOnlyPastDates(JsonNode timing, ReadingContext context) {
-        List<JsonNode> dates = many(timing, "event");
-        return !dates.isEmpty()
-                && !has(timing, "repeat")
-                && !has(timing, "code")
-                && dates.stream().allMatch(date -> context.hasPassed(text(date)));
-    }
-
-    private static String earliestIfAllFuture(List<String> dates, ReadingContext context) {
-        if (!dates.stream().allMatch(context::isFuture)) {
-            return "";
-        }
-        return dates.stream()
-                .min(Comparator.comparing(
-                        date -> FhirDate.parse(date).orElseThrow().start(context.zone())))
-                .orElse("");
-    }
-
-    /** Returns the days since the end of a FHIR date, or NaN if it is not a date. */
-    private static double daysSince(String start, ReadingContext context) {
-        return FhirDate.parse(start)
-                .map(date -> Duration.between(date.end(context.zone()), context.now())
-                                .toMillis()
-                        / DAY_MILLIS)
-                .orElse(Double.NaN);
     }
 }

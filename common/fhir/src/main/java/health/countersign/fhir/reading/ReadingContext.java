@@ -5,6 +5,7 @@ import static health.countersign.fhir.reading.FhirJson.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -19,6 +20,8 @@ import java.util.function.Function;
  */
 public record ReadingContext(
         Instant now, ZoneId zone, JsonNode patient, Function<JsonNode, Optional<JsonNode>> resolver) {
+    private static final double DAY_MILLIS = 86_400_000;
+
     /** Returns a context with the clock's current instant and time zone, in which no reference resolves. */
     public static ReadingContext of(Clock clock) {
         return new ReadingContext(
@@ -45,6 +48,25 @@ public record ReadingContext(
         return FhirDate.parse(date)
                 .filter(parsed -> parsed.start(zone).isAfter(now))
                 .isPresent();
+    }
+
+    /** Returns whether all of one FHIR date lies after all of another. */
+    boolean isAfter(String date, String other) {
+        return daysSinceStart(date) <= daysSinceEnd(other) && daysSinceStart(date) < daysSinceStart(other);
+    }
+
+    /** Returns the days since the first instant of a FHIR date, or NaN if it is not a date. */
+    double daysSinceStart(String date) {
+        return FhirDate.parse(date).map(parsed -> daysSince(parsed.start(zone))).orElse(Double.NaN);
+    }
+
+    /** Returns the days since the end of a FHIR date, or NaN if it is not a date. */
+    double daysSinceEnd(String date) {
+        return FhirDate.parse(date).map(parsed -> daysSince(parsed.end(zone))).orElse(Double.NaN);
+    }
+
+    private double daysSince(Instant instant) {
+        return Duration.between(instant, now).toMillis() / DAY_MILLIS;
     }
 
     boolean hasEnded(JsonNode period) {

@@ -51,7 +51,9 @@ public final class ResourceReader {
                 TitleReader.title(resource, context),
                 findings.group(),
                 findings.severity(),
-                concat(StatusReader.qualifiers(resource), findings.labels()),
+                concat(
+                        concat(StatusReader.qualifiers(resource), Uncertainty.statedDoubts(resource)),
+                        findings.labels()),
                 concat(findings.details(), NarrativeReader.readUncoded(resource)),
                 texts(many(resource, "note"), note -> text(note, "text")));
     }

@@ -31,12 +31,21 @@ final class TimingFormatter {
     private TimingFormatter() {}
 
     static String format(JsonNode timing, ReadingContext context) {
+        return format(timing, false, context);
+    }
+
+    /**
+     * Formats the timing of a dosage.
+     *
+     * @param hasText whether the prescriber's own words accompany the timing
+     */
+    static String format(JsonNode timing, boolean hasText, ReadingContext context) {
         JsonNode repeat = timing.path("repeat");
         String count = formatSpan(repeat, "count");
         return join(
                 " ",
                 distinct(
-                        formatFrequency(repeat),
+                        formatFrequency(repeat, hasText || has(timing, "code")),
                         formatAbbreviation(timing.path("code")),
                         formatWeekdays(repeat),
                         formatEvents(repeat),
@@ -74,17 +83,21 @@ final class TimingFormatter {
         return enclosed("", amount, prefixed(" ", Terms.timeUnit(unit, amount.equals("1"))));
     }
 
-    private static String formatFrequency(JsonNode repeat) {
-        String stated = prefixed(when(!has(repeat, "frequency"), "up to "), formatSpan(repeat, "frequency"));
+    private static String formatFrequency(JsonNode repeat, boolean isWorded) {
+        String times = prefixed(when(!has(repeat, "frequency"), "up to "), formatSpan(repeat, "frequency"));
         String period = formatSpan(repeat, "period");
         if (period.isEmpty()) {
-            return formatTimes(stated);
+            return formatTimes(times);
         }
-        // Without a frequency, a list of times or days determines how often the event occurs.
-        boolean isListed = Stream.of("when", "timeOfDay", "dayOfWeek")
-                .anyMatch(list -> many(repeat, list).size() > 1);
-        String times = firstOf(stated, when(!isListed, "1"));
         String unit = text(repeat, "periodUnit");
+        // Some systems send the length of a course as the period. FHIR's default of once per period would contradict
+        // the prescriber's words.
+        if (times.isEmpty()
+                && isWorded
+                && Stream.of("when", "timeOfDay", "dayOfWeek")
+                        .allMatch(list -> many(repeat, list).isEmpty())) {
+            return "(period of " + withUnit(period, unit) + ", frequency not stated)";
+        }
         String adverb = when(period.equals("1"), Terms.EVERY_UNIT.find(unit));
         boolean isOnceImplied = times.equals("1") && (adverb.isEmpty() || SHORTER_THAN_A_DAY.contains(unit));
         return join(" ", when(!isOnceImplied, formatTimes(times)), firstOf(adverb, "every " + withUnit(period, unit)));

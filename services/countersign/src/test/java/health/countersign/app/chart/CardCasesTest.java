@@ -67,8 +67,8 @@ class CardCasesTest {
             Map.entry(
                     "11-not-taken-today",
                     "Current medications: none confirmed…Warfarin proposed, not ordered"
-                            + "…Apixaban starts Sep 1, 2027…Lithium status unknown"
-                            + "…Past medications Amoxicillin course ended…for 7 days · prescribed Feb 1, 2019"),
+                            + "…Apixaban starts Sep 1, 2027…Amoxicillin course probably ended"
+                            + "…for 7 days · prescribed Feb 1, 2019…Lithium status unknown"),
             Map.entry("13-no-known-allergy", "Allergies No known allergies"),
             Map.entry(
                     "14-allergen-in-reaction",
