@@ -25,6 +25,8 @@ import { words } from './words.js';
  * @property {string[]} [numbers]
  * @property {string[]} [patients]
  * @property {string[]} [warnings]
+ * @property {string[]} [attention] the warnings that a person should look at
+ * @property {boolean} [needsReview]
  * @property {string} [reason]
  * @property {string} [withheld]
  * @property {string} [heldBackBy]
@@ -113,7 +115,7 @@ async function resend(path, correction, { server }, status) {
 export async function openMessage(message, context, refresh) {
   const path = `${MESSAGES_PATH}/${message.id}`;
   const bytes = new Uint8Array(await (await context.server.send(`${path}/content`)).arrayBuffer());
-  const mayWrite = mayCorrect(context.claims);
+  const mayWrite = mayCorrect(context.claims) && message.state !== 'delivered';
   const { fields, read } = correctionFields(bytes, mayWrite);
   const send = /** @type {HTMLButtonElement} */ (el('button', { type: 'submit' }, words.resend));
   const close = button(shared.close, () => box.close());

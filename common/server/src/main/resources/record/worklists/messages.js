@@ -1,4 +1,4 @@
-// The work list of messages that the organization's gateway has not delivered.
+// The work lists of gateway messages: those that were not delivered, and those that were delivered with warnings.
 
 import { el } from '../element.js';
 import { button, link, quiet } from '../parts.js';
@@ -36,6 +36,18 @@ async function findRecords({ id }, { server }) {
   return el('div', { role: 'status' }, links.length > 0 ? el('p', { class: 'buttons' }, links) : quiet(words.noRecord));
 }
 
+/**
+ * Shows the warnings that need attention, followed by the folded routine notes.
+ *
+ * @type {(message: Message) => unknown}
+ */
+function warningsOf({ warnings = [], attention = [] }) {
+  const important = new Set(attention);
+  const routine = warnings.filter((text) => !important.has(text));
+  return [attention.map((text) => el('p', { class: 'notice attention', lang: 'en' }, text)),
+    routine.length > 0 && el('details', {}, el('summary', {}, words.routineNotes(routine.length)), routine.map((text) => el('p', { class: 'quiet', lang: 'en' }, text)))];
+}
+
 /** @type {(message: Message, context: Context, refresh: () => void) => HTMLElement} */
 function item(message, context, refresh) {
   const place = el('div', {});
@@ -48,21 +60,27 @@ function item(message, context, refresh) {
     isBusy = false;
   });
   const mayWrite = mayCorrect(context.claims);
+  const mayChange = mayWrite && message.state !== 'delivered';
+  const review = () => context.server.send(`${MESSAGES_PATH}/${message.id}/review`, { method: 'POST' }).then(refresh);
   return el('li', {}, el('h2', {}, messageTitle(message), ' ', el('span', { class: `label ${message.state}` }, words.messageStates[message.state])),
     el('small', {}, [words.received(formatInstant(message.received)), message.format, ...patientIdentifiers(message)].join(' · ')),
-    messageReason(message), (message.warnings ?? []).map((warning) => el('small', { class: 'remark', lang: 'en' }, warning)),
-    el('p', { class: 'buttons' }, !message.erased && action(mayWrite ? words.correctAndResend : words.viewMessage, () => openMessage(message, context, refresh)),
-      mayWrite && button(words.discard, () => confirmDiscard(message, context, refresh)),
+    messageReason(message), warningsOf(message),
+    el('p', { class: 'buttons' }, !message.erased && action(mayChange ? words.correctAndResend : words.viewMessage, () => openMessage(message, context, refresh)),
+      mayChange && button(words.discard, () => confirmDiscard(message, context, refresh)),
+      mayWrite && message.needsReview && !message.withheld && action(words.markReviewed, review),
       !message.erased && action(words.findRecord, () => findRecords(message, context))),
     place);
 }
 
-/** @param {Context} context */
-export const messagesList = (context) => filtered(words.messageFilters, (states) => {
+/**
+ * @param {Context} context
+ * @param {string} filter the query parameter that selects the messages
+ */
+function listOf(context, filter) {
   /** @type {PagedList<Message>} */
   const list = new PagedList({
     load: async (after) => {
-      const response = await context.server.send(withCursor(`${MESSAGES_PATH}?erased=false&state=${states}`, after));
+      const response = await context.server.send(withCursor(`${MESSAGES_PATH}?erased=false&${filter}`, after));
       const { messages, total } = await response.json();
       return { items: messages, total, next: linkCursor(response) };
     },
@@ -70,4 +88,10 @@ export const messagesList = (context) => filtered(words.messageFilters, (states)
     empty: words.noMessages,
   });
   return list.element;
-});
+}
+
+/** @param {Context} context */
+export const messagesList = (context) => filtered(words.messageFilters, (states) => listOf(context, `state=${states}`));
+
+/** @param {Context} context */
+export const warningsList = (context) => listOf(context, 'attention=true');

@@ -7,7 +7,7 @@ import { mayUse } from '../permissions.js';
 import { words as shared } from '../words.js';
 import { emergenciesList } from './emergencies.js';
 import { failedChangesList } from './failed-changes.js';
-import { messagesList } from './messages.js';
+import { messagesList, warningsList } from './messages.js';
 import { PagedList, withCursor } from './paged-list.js';
 import { receivablesList } from './receivables.js';
 import { words } from './words.js';
@@ -42,6 +42,7 @@ const duplicatesList = (context) => new PagedList({
 const LISTS = [
   { name: 'changes', scope: 'cards:read', sections: [], render: failedChangesList },
   { name: 'messages', scope: 'cards:read', sections: [], render: messagesList },
+  { name: 'warnings', scope: 'cards:read', sections: [], render: warningsList },
   { name: 'receivables', scope: 'cards:read', sections: ['billing', 'insurance'], render: receivablesList },
   { name: 'duplicates', scope: 'cards:read', sections: ['identity'], render: duplicatesList },
   { name: 'emergencies', scope: 'audit:read', sections: ['medical'], render: emergenciesList },

@@ -33,6 +33,7 @@ record GatewayMessagesApi(LocalMember self, GatewayClient gateway) {
         router.get(PATH + "/:id/content").handler(context -> handle(context, this::content));
         router.get(PATH + "/:id/patients").handler(context -> handle(context, this::patients));
         router.post(PATH + "/:id/resend").handler(context -> handle(context, this::resend));
+        router.post(PATH + "/:id/review").handler(context -> handle(context, this::review));
     }
 
     private void handle(RoutingContext context, Function<RoutingContext, Future<ApiResponse>> route) {
@@ -50,7 +51,10 @@ record GatewayMessagesApi(LocalMember self, GatewayClient gateway) {
                 .orElse("");
         String erased = RequestParameterParser.matching(context, "erased", "true or false", "true|false")
                 .orElse("true");
-        return forward(context, "?after=" + after + "&erased=" + erased + states)
+        String attention = RequestParameterParser.matching(context, "attention", "true or false", "true|false")
+                .map(value -> "&attention=" + value)
+                .orElse("");
+        return forward(context, "?after=" + after + "&erased=" + erased + states + attention)
                 .map(response -> Optional.ofNullable(response.headers().get("link"))
                         .map(link -> response.with("link", link.replace(GATEWAY_PATH, PATH)))
                         .orElse(response));
@@ -74,6 +78,10 @@ record GatewayMessagesApi(LocalMember self, GatewayClient gateway) {
 
     private Future<ApiResponse> resend(RoutingContext context) {
         return forward(context, messagePath(context) + "/resend");
+    }
+
+    private Future<ApiResponse> review(RoutingContext context) {
+        return forward(context, messagePath(context) + "/review");
     }
 
     private static String messagePath(RoutingContext context) {

@@ -310,6 +310,10 @@ paths:
             type: string
             default: waiting,refused,rejected
             pattern: '^((queued|waiting|refused|rejected|delivered|discarded)(,(?!$)|$)){1,6}$'
+        - name: attention
+          in: query
+          description: Lists the delivered messages whose warnings await a review instead. Do not combine it with `state`.
+          schema: {type: string, enum: ["true", "false"], default: "false"}
         - name: erased
           in: query
           description: Whether to include messages whose content has been erased.
@@ -443,6 +447,26 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/GatewayNotFound"}
         "409": {$ref: "#/components/responses/GatewayConflict"}
+        "502": {$ref: "#/components/responses/GatewayFailure"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/gateway/messages/{id}/review:
+    parameters: [$ref: "#/components/parameters/Message"]
+    post:
+      operationId: reviewGatewayMessage
+      tags: [Gateway]
+      summary: Mark the warnings of a message as reviewed
+      description: Removes a delivered message from the list `attention=true`, and names the caller in its `history`.
+      security: [{token: ["cards:write"]}]
+      responses:
+        "204":
+          description: The review is recorded.
+        "409":
+          description: "`nothing-to-review`: the message has already been reviewed, or needs no review."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/GatewayNotFound"}
         "502": {$ref: "#/components/responses/GatewayFailure"}
         default: {$ref: "#/components/responses/Problem"}
 

@@ -31,7 +31,9 @@ GatewayMessage:
     patients: {type: array, items: {type: string}, description: The keys by which the gateway orders a patient's messages.}
     reason: {type: string, description: Why the message waits or was not delivered.}
     entries: {type: array, items: {type: string}, description: The resource versions that the message wrote.}
-    warnings: {type: array, items: {type: string}}
+    warnings: {type: array, items: {type: string}, description: "All warnings, including routine notes."}
+    attention: {type: array, items: {type: string}, description: The warnings that a person should look at.}
+    needsReview: {type: boolean, description: Present if the message is delivered and nobody has reviewed those warnings.}
     heldBackBy: {type: string, description: The id of an earlier message that blocks this one.}
     withheld: {type: string, description: Present if patient data is omitted because the read could not be audited.}
     history:
@@ -57,4 +59,5 @@ GatewayMessages:
   required: [messages]
   properties:
     total: {type: integer, description: The number of messages on all pages. Earlier gateway releases omit it.}
+    unreviewed: {type: integer, description: "The number of delivered messages that await a review, whatever the filter."}
     messages: {type: array, items: {$ref: "#/components/schemas/GatewayMessage"}}

@@ -125,6 +125,7 @@ public final class MemberAccessMatrix {
         rows.put("GET " + messages + "/:id/content", () -> expectOwn(HttpMethod.GET, messages + "/0/content", 404));
         rows.put("GET " + messages + "/:id/patients", () -> expectOwn(HttpMethod.GET, messages + "/0/patients", 404));
         rows.put("POST " + messages + "/:id/resend", () -> expectOwn(HttpMethod.POST, messages + "/0/resend", 404));
+        rows.put("POST " + messages + "/:id/review", () -> expectOwn(HttpMethod.POST, messages + "/0/review", 404));
     }
 
     private void addCitations() {

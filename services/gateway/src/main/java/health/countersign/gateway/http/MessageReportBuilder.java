@@ -32,18 +32,18 @@ record MessageReportBuilder(Journal journal, MemberServiceConnection service, bo
                 .put("erased", message.details().isEmpty());
         message.details().ifPresent(details -> report.setAll((ObjectNode) FhirServer.JSON.valueToTree(details)));
         // Omit the error codes from the report, because the text that explains the failed delivery already includes
-        // them.
-        report.remove("codes");
+        // them. Likewise, the warnings include those about entries that were not stored.
+        report.remove(List.of("codes", "notStored"));
         if (!withPatientData) {
             report.remove(PATIENT_DATA)
                     .put(
                             "withheld",
                             "Patient data is omitted, because the read could not be recorded in the audit log.");
         }
-        return journal.findBlocker(message).map(earlier -> {
-            earlier.ifPresent(other -> report.put("heldBackBy", other.id()));
-            return report;
-        });
+        return journal.findBlocker(message)
+                .onSuccess(earlier -> earlier.ifPresent(other -> report.put("heldBackBy", other.id())))
+                .compose(earlier -> journal.needsReview(message))
+                .map(needsReview -> needsReview ? report.put("needsReview", true) : report);
     }
 
     Future<ObjectNode> of(List<JournalEntry> messages) {

@@ -1,7 +1,5 @@
 package health.countersign.gateway.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.MemberServiceConnection;
@@ -25,16 +23,13 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** The gateway's HTTP API for sending, finding, correcting and erasing HL7 v2, X12 and CDA messages. */
+/** The gateway's HTTP API for sending, finding, correcting, reviewing and erasing HL7 v2, X12 and CDA messages. */
 public record MessagesApi(
         OrganizationId self,
         Journal journal,
@@ -44,8 +39,6 @@ public record MessagesApi(
     private static final String READ = "cards:read";
     private static final String WRITE = "cards:write";
     private static final int PAGE = 100;
-    private static final Set<MessageState> NEED_ATTENTION =
-            Set.of(MessageState.WAITING, MessageState.REFUSED, MessageState.REJECTED);
 
     /** Adds the routes. Call it after mounting the handler that checks tokens. */
     public void mount(Router router) {
@@ -56,6 +49,7 @@ public record MessagesApi(
         router.get("/v1/messages/:id/content").handler(context -> handle(context, READ, this::content));
         router.get("/v1/messages/:id/patients").handler(context -> handle(context, READ, this::patients));
         router.post("/v1/messages/:id/resend").handler(context -> handle(context, WRITE, this::resend));
+        router.post("/v1/messages/:id/review").handler(context -> handle(context, WRITE, this::review));
         router.get("/v1/trace/:anything").handler(context -> handle(context, READ, this::trace));
     }
 
@@ -87,59 +81,27 @@ public record MessagesApi(
     }
 
     private Future<ApiResponse> list(RoutingContext context) {
-        String after = context.request().getParam("after", "0");
-        if (!after.matches("\\d{1,18}")) {
-            throw Problems.malformed(
-                    "The parameter 'after' must be a whole number. To get the next page, use the 'place'"
-                            + " field of the last message on the current page.");
-        }
-        Optional<String> name = Optional.ofNullable(context.request().getParam("number"));
-        Optional<String> states = Optional.ofNullable(context.request().getParam("state"));
-        if (name.isPresent() && states.isPresent()) {
-            throw Problems.malformed("Filter messages by either the 'number' or the 'state' parameter, not both.");
-        }
-        Set<MessageState> listed = states.map(MessagesApi::states).orElse(NEED_ATTENTION);
-        boolean withErased = includesErased(context);
-        Future<List<JournalEntry>> found = name.isPresent()
-                ? journal.findByName(name.get(), Long.parseLong(after), PAGE)
-                : journal.list(listed, withErased, Long.parseLong(after), PAGE);
-        String filterQuery = name.map(text -> "&number=" + URLEncoder.encode(text, UTF_8))
-                        .or(() -> states.map(text -> "&state=" + text))
-                        .orElse("")
-                + (withErased ? "" : "&erased=false");
-        return found.compose(messages -> auditedReports(context, messages)
-                .compose(reports -> reports.of(messages))
-                .compose(body -> name.isPresent()
-                        ? Future.succeededFuture(body)
-                        : journal.count(listed, withErased).map(total -> body.put("total", total)))
-                .map(body -> withNextLink(json(200, body), messages, filterQuery)));
+        MessageListQuery query = MessageListQuery.parse(context.request());
+        return query.page(journal, PAGE)
+                .compose(messages -> auditedReports(context, messages)
+                        .compose(reports -> reports.of(messages))
+                        .compose(body -> query.addCounts(journal, body))
+                        .map(body -> messages.size() < PAGE
+                                ? json(200, body)
+                                : json(200, body).with("link", query.linkAfter(messages.get(PAGE - 1)))));
     }
 
-    private static ApiResponse withNextLink(ApiResponse response, List<JournalEntry> page, String filterQuery) {
-        if (page.size() < PAGE) {
-            return response;
-        }
-        long last = page.get(PAGE - 1).position();
-        return response.with("link", "</v1/messages?after=%d%s>; rel=\"next\"".formatted(last, filterQuery));
-    }
-
-    /** Returns whether a list includes erased messages. A rejected message keeps its state when it is erased. */
-    private static boolean includesErased(RoutingContext context) {
-        String erased = context.request().getParam("erased", "true");
-        if (!erased.matches("true|false")) {
-            throw Problems.malformed("The parameter 'erased' must be true or false.");
-        }
-        return Boolean.parseBoolean(erased);
-    }
-
-    private static Set<MessageState> states(String list) {
-        return Stream.of(list.split(",", -1))
-                .map(word -> MessageState.of(word)
-                        .orElseThrow(() -> Problems.malformed("'state' must be a comma-separated list of values from "
-                                + Stream.of(MessageState.values())
-                                        .map(MessageState::wire)
-                                        .toList() + ".")))
-                .collect(Collectors.toSet());
+    private Future<ApiResponse> review(RoutingContext context) {
+        String reviewer = BearerAuthHandler.caller(context).subject();
+        return findMessage(context)
+                .compose(message -> journal.review(message.id(), reviewer))
+                .map(reviewed -> reviewed.orElseThrow(() -> new ProblemException(
+                        409,
+                        "nothing-to-review",
+                        "Nothing to review",
+                        "The message does not await a review. It has already been reviewed, has no warning that needs"
+                                + " attention, or has not been delivered.")))
+                .map(new ApiResponse(204, Map.of(), Buffer.buffer()));
     }
 
     private Future<ApiResponse> get(RoutingContext context) {

@@ -137,7 +137,8 @@ public final class Journal {
         return write(() -> {
             messages.find(id)
                     .ifPresent(message -> message.details()
-                            .ifPresent(details -> messages.saveDetails(message, details.with(step("read", reader)))));
+                            .ifPresent(details -> messages.saveDetails(
+                                    message, details.with(step(SensitiveMessageDetails.READ, reader)))));
             return null;
         });
     }
@@ -149,6 +150,38 @@ public final class Journal {
     public Future<List<JournalEntry>> list(Set<MessageState> states, boolean withErased, long after, int limit) {
         return run(() ->
                 messages.where(condition(states, withErased) + " AND place > ? ORDER BY place LIMIT ?", after, limit));
+    }
+
+    /**
+     * Returns the delivered messages whose warnings need attention and have not been reviewed, oldest first. Only
+     * messages after the journal position {@code after} are included.
+     */
+    public Future<List<JournalEntry>> listUnreviewed(long after, int limit) {
+        return run(() ->
+                messages.where(MessageRepository.NEEDS_REVIEW + " AND place > ? ORDER BY place LIMIT ?", after, limit));
+    }
+
+    /** Returns the number of messages that {@link #listUnreviewed} lists. */
+    public Future<Long> countUnreviewed() {
+        return count(MessageRepository.NEEDS_REVIEW);
+    }
+
+    /** Returns whether {@link #listUnreviewed} lists a message. */
+    public Future<Boolean> needsReview(JournalEntry message) {
+        return run(() -> messages.needsReview(message));
+    }
+
+    /**
+     * Records in a message's history that a user has reviewed its warnings. Returns the updated message, or empty if
+     * the message does not await a review.
+     */
+    public Future<Optional<JournalEntry>> review(String id, String reviewer) {
+        return write(() -> messages.find(id).filter(messages::needsReview).flatMap(message -> {
+            messages.setUnreviewed(message, false);
+            messages.saveDetails(
+                    message, message.details().orElseThrow().with(step(SensitiveMessageDetails.REVIEWED, reviewer)));
+            return messages.find(id);
+        }));
     }
 
     private static String condition(Set<MessageState> states, boolean withErased) {
@@ -200,13 +233,12 @@ public final class Journal {
         return write(() -> {
             messages.find(message.id())
                     .ifPresent(current -> current.details().ifPresent(details -> {
-                        messages.save(
-                                current,
-                                attempt.state(),
-                                details.withResult(attempt.reason(), attempt.entries())
-                                        .withWarnings(attempt.warnings()),
-                                current.tries() + 1,
-                                attempt.pause());
+                        SensitiveMessageDetails updated = details.withResult(attempt.reason(), attempt.entries())
+                                .withWarnings(attempt.warnings());
+                        messages.save(current, attempt.state(), updated, current.tries() + 1, attempt.pause());
+                        if (!updated.attention().equals(details.attention())) {
+                            messages.setUnreviewed(current, true);
+                        }
                         proposals.save(current, attempt.proposals());
                         notice.ifPresent(this::queue);
                     }));
@@ -282,11 +314,15 @@ public final class Journal {
         return erase(() -> messages.where("id = ?", message.id()), notice).mapEmpty();
     }
 
-    /** Erases the delivered and rejected messages that are older than the configured retention period. */
+    /**
+     * Erases the delivered and rejected messages that are older than the configured retention period. A message that
+     * awaits a review is retained until it has been reviewed.
+     */
     public Future<Void> eraseOld() {
         return erase(
                         () -> messages.where(
-                                "details IS NOT NULL AND changed <= ? AND +state IN ('delivered', 'rejected') LIMIT ?",
+                                "details IS NOT NULL AND changed <= ? AND +state IN ('delivered', 'rejected') AND NOT "
+                                        + MessageRepository.NEEDS_REVIEW + " LIMIT ?",
                                 clock.millis() - retention.toMillis(),
                                 ERASE_BATCH_SIZE),
                         Optional.empty())
@@ -313,7 +349,11 @@ public final class Journal {
 
     /** Returns the number of messages in the given states. */
     public Future<Long> count(Set<MessageState> states, boolean withErased) {
-        String query = "SELECT count(*) FROM messages WHERE " + condition(states, withErased);
+        return count(condition(states, withErased));
+    }
+
+    private Future<Long> count(String condition) {
+        String query = "SELECT count(*) FROM messages WHERE " + condition;
         return run(() -> file.query(query, row -> row.getLong(1)).get(0));
     }
 

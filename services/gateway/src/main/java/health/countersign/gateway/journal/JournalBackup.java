@@ -20,8 +20,9 @@ public final class JournalBackup {
     }
 
     /**
-     * Writes a consistent copy of the journal to a stream, which stays open. Only undelivered messages keep their
-     * content. The others could be erased after the backup, and a restore must not bring them back.
+     * Writes a consistent copy of the journal to a stream, which stays open. Only undelivered messages and those that
+     * await a review keep their content. The others could be erased after the backup, and a restore must not
+     * bring them back.
      *
      * <p>The copy is prepared in the journal's directory. Like the journal, it holds only encrypted personal data.
      */

@@ -20,7 +20,11 @@ import java.util.stream.Stream;
  */
 record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource clock) {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final List<String> DEPENDENT_TABLES = List.of("contents", "names", "holds", "proposals");
+    private static final List<String> DEPENDENT_TABLES =
+            List.of("contents", "names", "holds", "proposals", "unreviewed");
+
+    /** Matches the delivered messages that await a review. The plus sign disables the index of states. */
+    static final String NEEDS_REVIEW = "(place IN (SELECT place FROM unreviewed) AND +state = 'delivered')";
 
     JournalEntry store(String format, ParsedIncomingMessage incoming, List<SensitiveMessageDetails.Step> history) {
         String id = key.hash("message " + format, incoming.content().getBytes());
@@ -62,6 +66,7 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
         Stream.concat(incoming.numbers().stream(), incoming.patients().stream())
                 .forEach(name ->
                         file.update("INSERT OR IGNORE INTO names VALUES (?, ?)", key.hash(name), message.position()));
+        setUnreviewed(message, incoming.warnings().stream().anyMatch(MessageWarning::needsAttention));
         MessageState state = incoming.rejection().isPresent() ? MessageState.REJECTED : MessageState.QUEUED;
         return save(message, state, SensitiveMessageDetails.of(incoming, history), 0, Duration.ZERO);
     }
@@ -93,6 +98,19 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
         file.update("DELETE FROM holds WHERE place = ?", message.position());
     }
 
+    /** Sets whether a message has warnings that need attention, and that no user has reviewed. */
+    void setUnreviewed(JournalEntry message, boolean unreviewed) {
+        file.update(
+                unreviewed ? "INSERT OR IGNORE INTO unreviewed VALUES (?)" : "DELETE FROM unreviewed WHERE place = ?",
+                message.position());
+    }
+
+    boolean needsReview(JournalEntry message) {
+        return message.state() == MessageState.DELIVERED
+                && !file.query("SELECT 1 FROM unreviewed WHERE place = ?", row -> true, message.position())
+                        .isEmpty();
+    }
+
     void saveDetails(JournalEntry message, SensitiveMessageDetails details) {
         try {
             byte[] encrypted = key.encrypt("details " + message.id(), JSON.writeValueAsBytes(details));
@@ -114,9 +132,9 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
         file.update("UPDATE messages SET details = NULL, state = ? WHERE place = ?", state.wire(), message.position());
     }
 
-    /** Erases all delivered and rejected messages, like {@link #erase}. */
+    /** Erases all rejected messages, and all delivered messages that await no review, like {@link #erase}. */
     static void eraseFinished(JournalDatabase file) {
-        String finished = "state IN ('delivered', 'rejected') AND details IS NOT NULL";
+        String finished = "state IN ('delivered', 'rejected') AND details IS NOT NULL AND NOT " + NEEDS_REVIEW;
         for (String table : DEPENDENT_TABLES) {
             file.update("DELETE FROM " + table + " WHERE place IN (SELECT place FROM messages WHERE " + finished + ")");
         }

@@ -16,12 +16,13 @@ import java.util.stream.Stream;
  *     field.
  * @param entries the FHIR resource versions that the message wrote or found already stored, as {@code
  *     Type/id/_history/change}
- * @param history the last hundred actions that users performed on the message: sending, reading, correcting or
- *     resending it
+ * @param history the last hundred actions that users performed on the message: sending, reading, correcting,
+ *     resending or reviewing it
  * @param warnings a description of each part of the message that the gateway does not deliver. Messages that were
  *     stored by release 0.3.0 lack this field.
  * @param attention the warnings that a person should look at. Messages that were stored by release 0.4.0 or earlier
  *     lack this field.
+ * @param notStored the warnings about clinical entries that were not stored, for the notice on the patient's chart
  */
 public record SensitiveMessageDetails(
         String type,
@@ -32,7 +33,11 @@ public record SensitiveMessageDetails(
         List<String> entries,
         List<Step> history,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> attention) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> attention,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MessageWarning> notStored) {
+    static final String READ = "read";
+    static final String REVIEWED = "reviewed";
+
     private static final int MAX_STEPS = 100;
     private static final Pattern CODE_IN_REASON = Pattern.compile("([a-z0-9]+(?:-[a-z0-9]+)+):");
 
@@ -43,6 +48,7 @@ public record SensitiveMessageDetails(
         entries = List.copyOf(entries);
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
         attention = attention == null ? List.of() : List.copyOf(attention);
+        notStored = notStored == null ? List.of() : List.copyOf(notStored);
         history = List.copyOf(history.subList(Math.max(0, history.size() - MAX_STEPS), history.size()));
     }
 
@@ -64,7 +70,9 @@ public record SensitiveMessageDetails(
 
     /** Returns the last action that queued the message. */
     Optional<Step> lastRequest() {
-        return history.stream().filter(step -> !step.action().equals("read")).reduce((earlier, later) -> later);
+        return history.stream()
+                .filter(step -> !Set.of(READ, REVIEWED).contains(step.action()))
+                .reduce((earlier, later) -> later);
     }
 
     static SensitiveMessageDetails of(ParsedIncomingMessage incomingMessage, List<Step> history) {
@@ -78,6 +86,7 @@ public record SensitiveMessageDetails(
                         reason.codes(),
                         List.of(),
                         history,
+                        List.of(),
                         List.of(),
                         List.of())
                 .withWarnings(incomingMessage.warnings());
@@ -99,7 +108,7 @@ public record SensitiveMessageDetails(
         List<String> all =
                 Stream.concat(entries.stream(), written.stream()).distinct().toList();
         return new SensitiveMessageDetails(
-                type, numbers, patients, why.text(), why.codes(), all, history, warnings, attention);
+                type, numbers, patients, why.text(), why.codes(), all, history, warnings, attention, notStored);
     }
 
     SensitiveMessageDetails withWarnings(List<MessageWarning> more) {
@@ -112,7 +121,14 @@ public record SensitiveMessageDetails(
                 entries,
                 history,
                 append(warnings, more.stream()),
-                append(attention, more.stream().filter(MessageWarning::needsAttention)));
+                append(attention, more.stream().filter(MessageWarning::needsAttention)),
+                Stream.concat(
+                                notStored.stream(),
+                                more.stream()
+                                        .filter(warning ->
+                                                !warning.missingType().isEmpty()))
+                        .distinct()
+                        .toList());
     }
 
     private static List<String> append(List<String> texts, Stream<MessageWarning> more) {
@@ -131,6 +147,7 @@ public record SensitiveMessageDetails(
                 entries,
                 Stream.concat(history.stream(), Stream.of(step)).toList(),
                 warnings,
-                attention);
+                attention,
+                notStored);
     }
 }

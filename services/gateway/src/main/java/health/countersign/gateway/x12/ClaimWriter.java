@@ -24,26 +24,29 @@ public record ClaimWriter(FhirServer fhir) {
 
     /** Writes a new Claim. If it is too large, the copies of its 837 are left out, with a warning. */
     Future<DeliveryResult> create(ObjectNode claim, Buffer original) {
-        List<String> warnings = new ArrayList<>();
-        if (claim.toString().getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+        List<MessageWarning> warnings = new ArrayList<>();
+        boolean shortened = claim.toString().getBytes(StandardCharsets.UTF_8).length > MAX_BYTES;
+        if (shortened) {
             SupplementalSegmentMapper.remove(claim);
             claim.remove("contained");
             claim.path("insurance").forEach(insurance -> ((ObjectNode) insurance).remove("claimResponse"));
             claim.removeIf(element -> element.isArray() && element.isEmpty());
-            warnings.add("claim-shortened: The claim is very large, so only its 837 has the supplemental"
-                    + " segments and the decisions of other payers.");
+            warnings.add(MessageWarning.routine(
+                    "claim-shortened: The claim is very large, so only its 837 has the supplemental"
+                            + " segments and the decisions of other payers."));
         }
         return put(withOriginal(claim, original))
                 .compose(result -> {
                     if (Collections.disjoint(result.codes(), ATTACHMENTS_UNAVAILABLE)) {
                         return Future.succeededFuture(result);
                     }
-                    warnings.add(
-                            "original-not-stored: The 837 is not attached, because large attachments are unavailable.");
+                    String text =
+                            "original-not-stored: The 837 is not attached, because large attachments are unavailable.";
+                    // A shortened claim relies on its 837 for the omitted data.
+                    warnings.add(shortened ? MessageWarning.attention(text) : MessageWarning.routine(text));
                     return put(claim);
                 })
-                .map(result -> result.withWarnings(
-                        warnings.stream().map(MessageWarning::attention).toList()));
+                .map(result -> result.withWarnings(warnings));
     }
 
     /** Returns a copy of a Claim with its 837 attached. */

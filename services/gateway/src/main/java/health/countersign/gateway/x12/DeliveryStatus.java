@@ -35,6 +35,9 @@ public record DeliveryStatus(String number, JournalEntry message) {
             json.put("reason", reason());
         }
         warnings().forEach(warning -> json.withArray("warnings").add(warning));
+        message.details().stream()
+                .flatMap(details -> details.attention().stream())
+                .forEach(warning -> json.withArray("attention").add(warning));
         return json;
     }
 

@@ -149,11 +149,16 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
         return fhir.search(
                         "Coverage",
                         Map.of("patient", claim.at("/patient/reference").asText()))
-                .map(coverages -> new ClaimCoverageChecker(settings, source).check(claim, coverages))
+                .map(coverages -> new ClaimCoverageChecker(settings, source)
+                        .check(claim, coverages).stream()
+                                // If the card has no Coverage at all, nothing contradicts the claim.
+                                .map(text -> coverages.isEmpty()
+                                        ? MessageWarning.routine(text)
+                                        : MessageWarning.attention(text))
+                                .toList())
                 .compose(warnings -> new ClaimWriter(fhir)
                         .create(claim, Buffer.buffer(source.toInterchange()))
-                        .map(result -> result.withWarnings(
-                                warnings.stream().map(MessageWarning::attention).toList())));
+                        .map(result -> result.withWarnings(warnings)));
     }
 
     private static void link(ObjectNode claim, List<Visit> visits) {

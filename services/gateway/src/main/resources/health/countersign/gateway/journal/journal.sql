@@ -23,3 +23,5 @@ CREATE INDEX IF NOT EXISTS holds_by_place ON holds (place);
 CREATE TABLE IF NOT EXISTS notes (name TEXT PRIMARY KEY, value BLOB NOT NULL);
 -- The changes that a message may have proposed. The value is NULL for a message that an older release tried to deliver.
 CREATE TABLE IF NOT EXISTS proposals (place INTEGER PRIMARY KEY, value BLOB);
+-- The messages with warnings that need attention, until a user has reviewed them.
+CREATE TABLE IF NOT EXISTS unreviewed (place INTEGER PRIMARY KEY);

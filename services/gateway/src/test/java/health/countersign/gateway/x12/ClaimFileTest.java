@@ -298,7 +298,7 @@ class ClaimFileTest {
     private static String statusOfWaitingClaims(String reason, Set<String> codes) {
         ClaimFile file = read(PROFESSIONAL);
         SensitiveMessageDetails details = new SensitiveMessageDetails(
-                "837P", List.of(), List.of(), reason, codes, List.of(), List.of(), List.of(), List.of());
+                "837P", List.of(), List.of(), reason, codes, List.of(), List.of(), List.of(), List.of(), List.of());
         JournalEntry waiting = new JournalEntry(
                 1, "ab".repeat(16), X12ClaimHandler.NAME, MessageState.WAITING, AT, AT, 1, Optional.of(details));
         return new ClaimFileSubmissionReport(
@@ -333,6 +333,7 @@ class ClaimFileTest {
                                         .rejection()
                                         .orElse(UndeliveredReason.NONE)
                                         .codes(),
+                                List.of(),
                                 List.of(),
                                 List.of(),
                                 List.of(),

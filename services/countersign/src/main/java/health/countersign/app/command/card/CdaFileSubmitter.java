@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Sends CDA documents to the organization's gateway, and prints what was mapped and left out.
@@ -64,10 +63,9 @@ record CdaFileSubmitter(Console console, CallerOptions caller, Duration timeout,
         printMapping(report);
         JsonObject status =
                 timeout.isZero() ? report : gateway.awaitDelivery(report.getString("message"), timeout, wait);
-        Stream.of(report, status)
-                .flatMap(source -> source.getJsonArray("warnings", new JsonArray()).stream())
-                .distinct()
-                .forEach(warning -> print("warning", warning.toString()));
+        MessageWarnings warnings = MessageWarnings.of(report, status);
+        warnings.routine().forEach(warning -> print("warning", warning));
+        warnings.attention().forEach(warning -> print("attention", warning));
         String state = status.getString("state");
         print("state", state);
         Optional.ofNullable(status.getString("reason"))

@@ -92,7 +92,12 @@ record X12ClaimFileSubmitter(Console console, CallerOptions caller, Duration tim
                             claim.getString("state"),
                             claim.getString("reason", claim.getString("claim", "")))
                     .stripTrailing());
-            claim.getJsonArray("warnings", JsonArray.of()).forEach(warning -> console.line("    warning: " + warning));
+            MessageWarnings warnings = MessageWarnings.of(claim);
+            warnings.routine().forEach(warning -> console.line("    warning: " + warning));
+            if (!warnings.attention().isEmpty()) {
+                console.line("    needs attention:");
+                warnings.attention().forEach(warning -> console.line("      warning: " + warning));
+            }
         }
         for (JsonObject notice : ConsortiumStatusFormatter.objects(report.getJsonArray("notices", JsonArray.of()))) {
             console.line("  claim %s  %s".formatted(notice.getString("number"), notice.getString("reason")));

@@ -2,6 +2,7 @@ package health.countersign.app.command.message;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import health.countersign.app.command.card.MessageWarnings;
 import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  countersign messages list",
+            "  countersign messages list --attention",
             "  countersign messages list --as billing-office --state refused",
             "  countersign messages list --number 'https://hospital.example/mrn|4711'"
         },
@@ -46,6 +48,11 @@ final class ListMessagesCommand extends MessageCommandBase {
                     + " identifier (SYSTEM|VALUE).")
     private String number;
 
+    @Option(
+            names = "--attention",
+            description = "List the delivered messages whose warnings need attention and have not been reviewed.")
+    private boolean attention;
+
     @Override
     protected int run(Console console) {
         String filter = filter();
@@ -63,12 +70,22 @@ final class ListMessagesCommand extends MessageCommandBase {
             }
         } while (page.header("link").isPresent());
         console.line("messages: %,d".formatted(listed));
+        long unreviewed = page.json().getLong("unreviewed", 0L);
+        if (unreviewed > 0 && !attention) {
+            console.line("delivered, but awaiting a review: %,d (list them with --attention)".formatted(unreviewed));
+        }
         return ExitCode.OK;
     }
 
     private String filter() {
         if (states != null && number != null) {
             throw CommandFailure.usage("use either --state or --number, not both");
+        }
+        if (attention && (states != null || number != null)) {
+            throw CommandFailure.usage("--attention cannot be combined with --state or --number");
+        }
+        if (attention) {
+            return "&attention=true";
         }
         if (number != null) {
             return "&number=" + URLEncoder.encode(number, UTF_8);
@@ -92,6 +109,7 @@ final class ListMessagesCommand extends MessageCommandBase {
         if (!reason.isEmpty()) {
             console.line("  " + reason);
         }
+        MessageWarnings.of(message).attention().forEach(warning -> console.line("  attention: " + warning));
         if (message.containsKey("heldBackBy")) {
             console.line("  waits for " + message.getString("heldBackBy"));
         }

@@ -1,6 +1,7 @@
 package health.countersign.app.command.message;
 
 import health.countersign.app.command.card.GatewayConnection;
+import health.countersign.app.command.card.MessageWarnings;
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.CommandFailure;
@@ -49,10 +50,13 @@ abstract class MessageCommandBase extends ServiceCommand {
             print(console, field, report.getString(field, ""));
         }
         print(console, "waits for", report.getString("heldBackBy", ""));
+        MessageWarnings warnings = MessageWarnings.of(report);
+        warnings.attention().forEach(warning -> print(console, "attention", warning));
+        print(console, "review", report.getBoolean("needsReview", false) ? "pending" : "");
         printAll(console, "number", report.getJsonArray("numbers", new JsonArray()));
         printAll(console, "patient", report.getJsonArray("patients", new JsonArray()));
         printAll(console, "entry", report.getJsonArray("entries", new JsonArray()));
-        printAll(console, "warning", report.getJsonArray("warnings", new JsonArray()));
+        warnings.routine().forEach(warning -> print(console, "warning", warning));
     }
 
     /** Warns if the gateway reports that a part of a corrected or discarded message had already been committed. */

@@ -46,6 +46,26 @@ class MessagesCommandTest {
     }
 
     @Test
+    void separatesWarningsThatNeedAttentionAndMarksThemAsReviewed() {
+        String message = "{'id':'m2','place':8,'format':'cda','state':'delivered','erased':false,'needsReview':true,"
+                + "'warnings':['An id was ignored.','A reaction was lost.'],'attention':['A reaction was lost.']}";
+        gateway.reply(200, "{'messages':[" + message + "],'unreviewed':1}");
+        gateway.reply(200, message).reply(200, "<x/>").reply(204, "").reply(200, "{'messages':[],'unreviewed':2}");
+
+        assertThat(gateway.run("messages list", "--attention").ok().lines())
+                .contains("  attention: A reaction was lost.")
+                .noneMatch(line -> line.contains("ignored"));
+        assertThat(gateway.run("messages show", "m2").ok().lines())
+                .containsSubsequence("attention  A reaction was lost.", "warning    An id was ignored.")
+                .doesNotContain("warning    A reaction was lost.");
+        gateway.run("messages review", "m2").is(ExitCode.OK, "reviewed");
+        gateway.run("messages list").is(ExitCode.OK, "awaiting a review: 2");
+
+        assertThat(gateway.requests().get(0).target()).endsWith("&attention=true");
+        assertThat(gateway.requests().get(3).target()).isEqualTo("POST /v1/messages/m2/review");
+    }
+
+    @Test
     void exitCodeOfResendGivesTheOutcome() throws IOException {
         Path file = Files.write(directory.resolve("message.hl7"), new byte[] {'M', (byte) 0xfc, '\r'});
         gateway.reply(202, "{'state':'queued'}").reply(200, REFUSED);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.claim.ClaimResponseReader;
 import health.countersign.fhir.claim.Settlement;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.x12.AdjudicationMapper;
 import health.countersign.gateway.x12.Claim837Mapper;
 import health.countersign.gateway.x12.ElementParser;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param warnings a description of each part of the response that could not be mapped as the payer stated it
  */
-record ClaimResponseMapper(ObjectNode response, List<String> warnings) {
+record ClaimResponseMapper(ObjectNode response, List<MessageWarning> warnings) {
     /** Maps a claim's status. A rejection has the outcome {@code error}, and any other status {@code queued}. */
     static ClaimResponseMapper of(AcknowledgedClaim status, PayerClaim claim) {
         ObjectNode response =
@@ -114,8 +115,9 @@ record ClaimResponseMapper(ObjectNode response, List<String> warnings) {
         PayerSegments.add(response, payment.providerAdjustments());
         List<Loop> lines = payment.lines();
         if (items.isEmpty() && !lines.isEmpty()) {
-            warnings.add("lines-not-matched: The service lines differ from those of the claim, so the provider"
-                    + " receives their adjustments for the claim as a whole.");
+            warnings.add(MessageWarning.routine(
+                    "lines-not-matched: The service lines differ from those of the claim, so the provider"
+                            + " receives their adjustments for the claim as a whole."));
         }
         for (int index = 0; items.isPresent() && index < lines.size(); index++) {
             Loop line = lines.get(index);
@@ -131,9 +133,9 @@ record ClaimResponseMapper(ObjectNode response, List<String> warnings) {
                 .settle(claim.withTotal())
                 .map(Settlement::unexplained)
                 .filter(difference -> difference.signum() != 0)
-                .ifPresent(difference -> warnings.add(
+                .ifPresent(difference -> warnings.add(MessageWarning.attention(
                         "answer-unexplained: The payment and the adjustments leave %s of the charge unexplained."
-                                .formatted(difference.toPlainString())));
+                                .formatted(difference.toPlainString()))));
     }
 
     /** Every provider on the card can read the response, so account numbers (BPR05 to BPR15) are left out. */

@@ -9,7 +9,6 @@ import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.ParseResult;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageState;
-import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.UndeliveredReason;
 import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.ClaimWriter;
@@ -131,9 +130,7 @@ public record PayerResponseHandler(ClaimIntake intake, MemberServiceConnection s
                                 .map(candidates -> map(source, candidates))
                                 .compose(mapped -> new ClaimWriter(fhir)
                                         .put(mapped.response())
-                                        .map(result -> result.withWarnings(mapped.warnings().stream()
-                                                .map(MessageWarning::attention)
-                                                .toList()))))
+                                        .map(result -> result.withWarnings(mapped.warnings()))))
                 .recover(failure -> failure instanceof X12Exception unresolved
                         ? Future.succeededFuture(held(unresolved))
                         : Future.failedFuture(failure));

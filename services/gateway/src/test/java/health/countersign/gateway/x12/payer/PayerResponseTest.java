@@ -19,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
 import health.countersign.gateway.x12.ElementParser;
 import health.countersign.gateway.x12.ExampleClaimFiles;
@@ -97,7 +98,12 @@ class PayerResponseTest {
                 remittance("100", clp("1", "185.5", "100") + NAME + "SVC*HC:99214*185.5*100~CAS*CO*97*85.5~"),
                 undecided);
 
-        assertThat(mapped.warnings()).singleElement().asString().startsWith("lines-not-matched");
+        assertThat(mapped.warnings())
+                .singleElement()
+                .returns(false, MessageWarning::needsAttention)
+                .extracting(MessageWarning::text)
+                .asString()
+                .startsWith("lines-not-matched");
         assertThat(office(received(mapped.response())))
                 .contains("CAS*CO*97*85.5")
                 .noneMatch(segment -> segment.startsWith("SVC"));
@@ -108,7 +114,12 @@ class PayerResponseTest {
         ClaimResponseMapper mapped =
                 map(remittance("100", clp("1", "185.5", "100") + "CAS*CO*45*80~" + NAME), undecided);
 
-        assertThat(mapped.warnings()).singleElement().asString().contains("answer-unexplained", "5.50");
+        assertThat(mapped.warnings())
+                .singleElement()
+                .returns(true, MessageWarning::needsAttention)
+                .extracting(MessageWarning::text)
+                .asString()
+                .contains("answer-unexplained", "5.50");
         assertThat(office(received(mapped.response()))).last().asString().contains("answer-unexplained", "5.50");
     }
 
