@@ -189,6 +189,10 @@ const en = {
   },
   notRead: 'The request failed.',
   notComplete: 'This record is incomplete',
+  entriesNotStored: (count) => (count === 1 ? 'An imported entry was not stored.' : `${count} imported entries were not stored.`),
+  moreGaps: (count) => `${count} more`,
+  dismissGaps: 'Dismiss notice',
+  confirmDismissGaps: 'Dismiss this notice for everyone in your organization? Do this only if the entries have been added, or are not needed.',
   notCompleteSearch: 'The search results may be incomplete',
   flags: {
     'content-unavailable': (n) => `${changes(n)} unavailable`,
@@ -587,6 +591,10 @@ const de = {
   },
   notRead: 'Die Anfrage ist fehlgeschlagen.',
   notComplete: 'Diese Akte ist unvollständig',
+  entriesNotStored: (count) => (count === 1 ? 'Ein importierter Eintrag wurde nicht gespeichert.' : `${count} importierte Einträge wurden nicht gespeichert.`),
+  moreGaps: (count) => `${count} weitere`,
+  dismissGaps: 'Hinweis entfernen',
+  confirmDismissGaps: 'Diesen Hinweis für alle in Ihrer Einrichtung entfernen? Tun Sie das nur, wenn die Einträge nachgetragen wurden oder nicht benötigt werden.',
   notCompleteSearch: 'Das Suchergebnis ist möglicherweise unvollständig',
   flags: {
     'content-unavailable': (n) => `${changesDe(n)} nicht verfügbar`,

@@ -15,6 +15,7 @@ import { verificationBadge } from '../verification.js';
 import { identityWarnings } from '../warnings.js';
 import { words } from '../words.js';
 import { alertBar } from './alerts.js';
+import { importGapNotice } from './import-gaps.js';
 import { recordNotices } from './notices.js';
 import { labels } from './words.js';
 
@@ -112,5 +113,5 @@ export function banner(view) {
   const core = el('div', { class: 'banner-core' }, el('h1', { tabindex: '-1' }, heading), demographics(view, patient), verificationBadge(view), alerts);
   fixAlertsIfTheyFit(core, alerts, view.signal);
   return el('section', { class: 'person', 'aria-label': heading }, core,
-    emergencyNotices(view), privacyNotices(view), identityWarnings(view), recordNotices(record), reachability(view, patient), entry && contactDetails(view, entry));
+    emergencyNotices(view), privacyNotices(view), identityWarnings(view), importGapNotice(view), recordNotices(record), reachability(view, patient), entry && contactDetails(view, entry));
 }

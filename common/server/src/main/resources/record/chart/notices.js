@@ -7,6 +7,7 @@ import { distinct } from '../reading/json.js';
 import { group, isErased } from '../record.js';
 import { IDENTITY_FLAGS } from '../warnings.js';
 import { words } from '../words.js';
+import { GAP_FLAG } from './import-gaps.js';
 
 /** @typedef {import('../record.js').Record} PatientRecord */
 /** @typedef {{code: string, section: keyof typeof words.sections, transaction?: string}} Flag */
@@ -14,7 +15,7 @@ import { words } from '../words.js';
 const MAX_PENDING_TITLES = 5;
 
 /** Flags that hide no entry, or that have a notice of their own. */
-const EXPLAINED = ['reader-only', 'erased', ...IDENTITY_FLAGS, ...PRIVACY_FLAGS];
+const EXPLAINED = ['reader-only', 'erased', GAP_FLAG, ...IDENTITY_FLAGS, ...PRIVACY_FLAGS];
 
 /** Flags that follow from a decision of the organizations or the patient. An operator cannot clear them. */
 const INTENDED = ['history-not-shared', 'no-longer-party', 'no-longer-reader'];

@@ -20,6 +20,7 @@ import health.countersign.fhirapi.write.BundleExecutor;
 import health.countersign.fhirapi.write.BundleExecutor.Completion;
 import health.countersign.fhirapi.write.DerivedIdempotencyKey;
 import health.countersign.fhirapi.write.FhirWriter;
+import health.countersign.fhirapi.write.ImportGapRecorder;
 import health.countersign.fhirapi.write.PlannedBundle;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.runtime.StoreExecutor;
@@ -109,6 +110,10 @@ record FhirWriteApi(
                                 .compose(request -> execute(request, onPlanned)))
                 .compose(this::storeOriginal)
                 .compose(this::warnOfDuplicates)
+                .compose(result -> new ImportGapRecorder(
+                                new PlannedBundle(result.bundle(), result.plan()), result.responses())
+                        .record(store, !FhirCallerAndParameterParser.prefers(context, "import-gaps=none"))
+                        .map(result))
                 .compose(result -> auditReads(result)
                         .compose(v -> result.executor().isUndecided()
                                 ? writer.outages()

@@ -94,7 +94,8 @@ record MessageReadApi(LocalMember self, StoreExecutor store, InstantSource clock
         return read;
     }
 
-    private static PatientIdOrIdentifierKey identifier(String text) {
+    /** Parses a patient identifier of a message, which has the form {@code system|value}. */
+    static PatientIdOrIdentifierKey identifier(String text) {
         int end = text.indexOf('|');
         String value = text.substring(end + 1);
         return end > 0

@@ -1192,6 +1192,65 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/cards/{card}/import-gaps:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: reportImportGaps
+      tags: [Cards]
+      summary: Report clinical entries that an import did not store
+      description: |
+        Adds the flag `entry-not-stored` to the card, at this organization only. `countersign submit` calls this
+        operation. The FHIR API records the refused entries of a batch automatically.
+      security: [{token: ["cards:write"]}]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/ImportGaps"}}}
+      responses:
+        "204": {description: The gaps are recorded.}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/cards/{card}/import-gaps/dismissal:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: dismissImportGaps
+      tags: [Cards]
+      summary: Dismiss notices about entries that were not stored
+      description: Removes `entry-not-stored` flags from the card. Unknown gaps are ignored.
+      security: [{token: ["cards:write"]}]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/ImportGapDismissal"}}}
+      responses:
+        "204": {description: The notices are dismissed.}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/message-gaps:
+    post:
+      operationId: reportMessageGaps
+      tags: [Gateway]
+      summary: Report the clinical entries of a gateway message that were not stored
+      description: |
+        The gateway calls this operation after a delivery attempt. It replaces the message's earlier gaps. The gaps go
+        to the cards of `changes`, or else to the cards that have one of the `identifiers`.
+      security: [{token: ["cards:write"]}]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/MessageGaps"}}}
+      responses:
+        "204": {description: The gaps are recorded.}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/message-reads:
     post:
       operationId: recordMessageRead

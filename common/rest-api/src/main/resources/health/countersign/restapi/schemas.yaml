@@ -253,6 +253,7 @@ Flags:
     - `link-contradictory`: an earlier release linked cards whose Patients contradict each other, and those cards are
       read as one record.
     - `possibly-same-person`: another card may belong to the same person.
+    - `entry-not-stored`: this organization imported a clinical entry for this card, and the entry was not stored.
     - Any other code: a change failed verification, so the service ignores the change and does not show it.
   type: array
   items:
@@ -260,7 +261,9 @@ Flags:
     required: [code]
     properties:
       code: {type: string}
-      message: {type: string, description: A human-readable explanation. Only flags that concern other cards have one.}
+      message: {type: string, description: A human-readable explanation. Only some flags have one.}
+      gap: {type: string, description: The id with which an `entry-not-stored` flag is dismissed.}
+      title: {type: string, description: The entry that was not stored. Only staff who may read the whole card get it.}
       change: {$ref: "#/components/schemas/ChangeId"}
       card: {$ref: "#/components/schemas/CardId"}
       section: {type: string}

@@ -61,3 +61,44 @@ GatewayMessages:
     total: {type: integer, description: The number of messages on all pages. Earlier gateway releases omit it.}
     unreviewed: {type: integer, description: "The number of delivered messages that await a review, whatever the filter."}
     messages: {type: array, items: {$ref: "#/components/schemas/GatewayMessage"}}
+
+ImportGaps:
+  description: Clinical entries that were not stored on a card.
+  type: object
+  required: [gaps]
+  properties:
+    gaps:
+      type: array
+      items:
+        type: object
+        required: [id, origin, type, title, confidential]
+        properties:
+          id: {type: string, pattern: '^[0-9a-f]{64}$', description: A hash of the entry's identity in its source.}
+          origin: {type: string, pattern: '^[0-9a-f]{64}$', description: A hash of the entry's content.}
+          type: {type: string, description: "The resource type, or an empty string."}
+          title: {type: string, description: A description for staff. It is truncated to 500 characters.}
+          confidential: {type: boolean, description: Whether to hide the gap from guardians.}
+
+ImportGapDismissal:
+  description: The notices to dismiss.
+  type: object
+  required: [gaps]
+  properties:
+    gaps: {type: array, items: {type: string, pattern: '^[0-9a-f]{64}$'}, description: The `gap` of each flag.}
+
+MessageGaps:
+  description: The clinical entries of a gateway message that were not stored.
+  type: object
+  required: [message, identifiers, changes, gaps]
+  properties:
+    message: {type: string, description: The id of the message.}
+    identifiers: {type: array, items: {type: string}, description: "The patient identifiers, as `system|value`."}
+    changes: {type: array, items: {$ref: "#/components/schemas/ChangeId"}}
+    gaps:
+      type: array
+      items:
+        type: object
+        required: [type, title]
+        properties:
+          type: {type: string, description: "The resource type, or an empty string."}
+          title: {type: string}

@@ -10,6 +10,7 @@ import health.countersign.store.bulk.ExportJobTable;
 import health.countersign.store.bulk.GroupTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.ImportGapTable;
 import health.countersign.store.erased.ErasedDataRegistry;
 import health.countersign.store.erased.ErasedPatientQueryRedactor;
 import health.countersign.store.proposal.ProposalState;
@@ -35,6 +36,7 @@ record ErasureTombstoneWriter(SqlSession session) {
         CardId card = erasure.header().card();
         ErasedDataRegistry tombstones = ErasedDataRegistry.openOrCreate(session);
         List<JsonNode> patients = addTombstones(tombstones, card, covered);
+        new ImportGapTable(session).erase(erasure);
         // Redact the audit log only the first time that this card is erased. Rebuilding the read model replays the
         // erasure. The replay must not redact entries that were written after the patient registered again.
         if (erasure.header().erasure().orElseThrow().wholeCard() && !tombstones.isWholeCard(card)) {
@@ -95,9 +97,10 @@ record ErasureTombstoneWriter(SqlSession session) {
                 });
     }
 
-    /** Removes a card's patient from the data that is not part of any card: Groups, exports and the audit log. */
+    /** Removes a card's patient from the data outside the cards: Groups, import gaps, exports and the audit log. */
     private void redact(CardId card, ChangeId erasure, List<JsonNode> patients) {
         new GroupTable(session).removeCard(card);
+        new ImportGapTable(session).removeCard(card);
         new ExportJobTable(session).removeCard(card);
         ErasedPatientQueryRedactor redactor = new ErasedPatientQueryRedactor(card, patients);
         if (patients.isEmpty()) {

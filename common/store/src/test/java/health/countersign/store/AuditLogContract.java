@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Digest;
 import health.countersign.domain.HashChainVerifier;
 import health.countersign.domain.OrganizationId;
 import health.countersign.store.audit.AuditActor;
@@ -19,6 +20,8 @@ import health.countersign.store.bulk.GroupTable;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CardResourceScanner;
+import health.countersign.store.entry.ImportGap;
+import health.countersign.store.entry.ImportGapTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -189,6 +192,31 @@ public abstract class AuditLogContract {
         deleteReadModel();
         open();
         assertThat(recorded()).hasSize(6);
+    }
+
+    @Test
+    void importGapsAndTheirDismissalsSurviveARebuild() throws Exception {
+        ImportGap flag = new ImportGap(Digest.of(new byte[] {1}), Digest.of(), "Flag", "DNR\0", false);
+        ImportGap other = new ImportGap(Digest.of(new byte[] {2}), Digest.of(), "", "", true);
+        TestStoreFactory.run(database, session -> {
+            new ImportGapTable(session).add(CARD, List.of(flag, other));
+            new ImportGapTable(session).dismiss(CARD, List.of(flag.id()), "nurse");
+        });
+
+        database.close();
+        deleteReadModel();
+        open();
+
+        TestStoreFactory.run(database, session -> {
+            ImportGapTable gaps = new ImportGapTable(session);
+            gaps.add(CARD, List.of(flag));
+            assertThat(gaps.open(CARD)).containsExactly(other);
+            gaps.add(CARD, List.of(flag.withTitle("Fall risk")));
+            gaps.remove(CARD, List.of(other));
+            assertThat(gaps.open(CARD)).containsExactly(flag.withTitle("Fall risk"));
+            gaps.removeOrigin(flag.origin());
+            assertThat(gaps.isEmpty()).isTrue();
+        });
     }
 
     @Test

@@ -8,6 +8,7 @@ import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
 import health.countersign.member.access.PrivacyNotice;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.importgap.ImportGapFinder;
 import health.countersign.member.link.IdentityWarningFinder;
 import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.rules.resource.DirectoryContentPolicy;
@@ -165,7 +166,17 @@ public record SearchWarningFinder(
                     .forEach(type -> collectForCards(collector, cards, type));
         }
         collectIdentity(collector, cards);
-        return collector.toWarnings(visibility);
+        return Stream.concat(collector.toWarnings(visibility).stream(), importGaps(cards, types))
+                .toList();
+    }
+
+    private Stream<SearchWarning> importGaps(Set<CardId> cards, Set<String> types) {
+        return cards.stream()
+                .filter(card -> visibility.reads().test(Section.MEDICAL))
+                .flatMap(card -> new ImportGapFinder(access).of(card).stream())
+                .filter(gap -> types.isEmpty() || ImportGapFinder.concerns(gap, types))
+                .map(gap -> new SearchWarning("incomplete", ImportGapFinder.CODE, ImportGapFinder.message(gap)))
+                .distinct();
     }
 
     /** Returns the warnings that apply to all cards of a bulk export of the given types. */

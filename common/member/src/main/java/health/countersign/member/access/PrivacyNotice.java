@@ -64,8 +64,13 @@ public enum PrivacyNotice {
         boolean withheld = cards.stream()
                 .anyMatch(card -> restricted.hasWithheldEntries(card)
                         && access.lock(card).isEmpty()
-                        && CLINICAL_TYPES.stream().anyMatch(type -> access.allows(type, card)));
+                        && readsClinicalData(access, card));
         return withheld && access.announcesWithheldEntries() ? Optional.of(ENTRIES_WITHHELD) : Optional.empty();
+    }
+
+    /** Returns whether the caller may read any clinical entries of a card. */
+    public static boolean readsClinicalData(ResourceAccessPolicy access, CardId card) {
+        return CLINICAL_TYPES.stream().anyMatch(type -> access.allows(type, card));
     }
 
     /** Returns the code of the flag in the REST API and of the warning in the FHIR API. */

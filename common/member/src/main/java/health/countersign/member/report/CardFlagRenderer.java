@@ -8,8 +8,10 @@ import health.countersign.domain.Section;
 import health.countersign.member.access.PrivacyNotice;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.importgap.ImportGapFinder;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.ImportGap;
 import health.countersign.store.erased.ErasedCopyTable;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.MissingContentTable;
@@ -49,7 +51,21 @@ record CardFlagRenderer(LocalMember self, ResourceAccessPolicy access) {
             flags.addAll(CardJsonRenderer.identityFlags(session, List.of(card)));
         }
         addPrivacyFlags(flags, card, linked);
+        if (self.reads(Section.MEDICAL)) {
+            new ImportGapFinder(access).of(card).forEach(gap -> addGap(flags, card, gap));
+        }
         return flags;
+    }
+
+    private static void addGap(ArrayNode flags, CardId card, ImportGap gap) {
+        ObjectNode flag = flags.addObject()
+                .put("code", ImportGapFinder.CODE)
+                .put("message", ImportGapFinder.message(gap))
+                .put("card", card.value())
+                .put("gap", gap.id().hex());
+        if (!gap.title().isEmpty()) {
+            flag.put("title", gap.title());
+        }
     }
 
     private void addPrivacyFlags(ArrayNode flags, CardId card, Set<CardId> linked) {

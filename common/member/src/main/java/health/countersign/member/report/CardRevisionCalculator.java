@@ -6,6 +6,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.importgap.ImportGapFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.MissingContentTable;
@@ -43,6 +44,9 @@ public record CardRevisionCalculator(LocalMember self, ResourceAccessPolicy acce
                         .filter(access::lists)
                         .sorted()
                         .forEach(linked -> parts.add("linked " + linked.value()));
+        new ImportGapFinder(access)
+                .of(card)
+                .forEach(gap -> parts.add("gap " + gap.id().hex()));
         access.lock(card).ifPresent(cause -> parts.add("locked " + cause.wire()));
         return Digest.of(String.join("\n", parts).getBytes(UTF_8)).hex();
     }

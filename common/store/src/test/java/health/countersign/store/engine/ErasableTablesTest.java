@@ -53,13 +53,14 @@ class ErasableTablesTest {
 
     /**
      * The tables of the audit log's file. {@code AuditLogRedactor} erases patient data from {@code read_records}.
-     * {@code GroupTable} removes the patient from the Groups. The
+     * {@code GroupTable} removes the patient from the Groups, and {@code ImportGapTable} deletes the gaps. The
      * other tables hold only ids, positions, keyed hashes and the key of those hashes.
      */
     private static final Set<String> BESIDE_AUDIT_LOG = Set.of(
             Migrations.HISTORY,
             "erased_copies",
             "erased_copy_changes",
+            "import_gaps",
             "patient_group_members",
             "patient_groups",
             "read_records",

@@ -117,6 +117,10 @@ public final class MemberAccessMatrix {
         rows.put("GET " + pairs, () -> expectOwn(HttpMethod.GET, pairs, 200));
         rows.put("POST " + pairs + "/decisions", () -> expectOwn(HttpMethod.POST, pairs + "/decisions", 400));
         rows.put("GET /v1/failed-changes", () -> expectOwn(HttpMethod.GET, "/v1/failed-changes", 200));
+        for (String path : List.of("/import-gaps", "/import-gaps/dismissal")) {
+            rows.put("POST /v1/cards/:card" + path, () -> expectOnCards(path, HttpMethod.POST, parties -> 400));
+        }
+        rows.put("POST /v1/message-gaps", () -> expectOwn(HttpMethod.POST, "/v1/message-gaps", 400));
         // The consortium under test runs no gateway.
         String messages = "/v1/gateway/messages";
         rows.put("GET " + messages, () -> expectOwn(HttpMethod.GET, messages, 404));

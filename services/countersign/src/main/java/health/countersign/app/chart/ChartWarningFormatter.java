@@ -3,6 +3,7 @@ package health.countersign.app.chart;
 import static health.countersign.fhir.reading.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.member.importgap.ImportGapFinder;
 import java.util.List;
 import java.util.Map;
 
@@ -58,6 +59,9 @@ record ChartWarningFormatter(PatientChart chart) {
      * supplied a message, for example about a possible duplicate patient, that message is the text.
      */
     private static Map.Entry<String, String> row(JsonNode flag) {
+        if (text(flag, "code").equals(ImportGapFinder.CODE)) {
+            return Map.entry("THIS IS NOT COMPLETE", (text(flag, "message") + " " + text(flag, "title")).strip());
+        }
         return flag.has("message")
                 ? Map.entry("WARNING", text(flag, "message"))
                 : Map.entry("THIS IS NOT COMPLETE", TEXTS.getOrDefault(text(flag, "code"), DEFAULT_TEXT));

@@ -109,6 +109,12 @@ public final class BundleClient {
                                 && "committed".equals(reply.json().getString("state"))));
     }
 
+    /** Reports entries that were not stored on a card to the organization that imports the medical section. */
+    Future<Response> reportGaps(String card, Buffer gaps) {
+        return services.apply(author(Section.MEDICAL))
+                .post("/v1/cards/" + card + "/import-gaps", gaps, Optional.empty());
+    }
+
     /** Returns whether a request failed for a reason that has nothing to do with its content. */
     static boolean isServiceFailure(Response response) {
         return response.status() == 401

@@ -2,6 +2,7 @@ package health.countersign.app.submit;
 
 import health.countersign.app.console.ProgressReporter;
 import health.countersign.app.spill.MappedLongArray;
+import health.countersign.app.submit.EntryResult.State;
 import health.countersign.domain.Digest;
 import io.vertx.core.AsyncResult;
 import java.util.List;
@@ -79,6 +80,21 @@ public final class ImportRun {
         DocumentOriginalSubmitter originals = new DocumentOriginalSubmitter(client, plan.graph(), report, outages);
         for (long number = 1; number <= input.documents().count(); number++) {
             originals.submit(input.documents().read(number));
+        }
+    }
+
+    /**
+     * Makes the charts show the clinical entries that {@link #send} could not store.
+     *
+     * @param notes receives a message for the user if that fails
+     */
+    public void reportGaps(Consumer<String> notes) {
+        if (report.count(State.REFUSED) + report.count(State.LEFT_OUT) > 0) {
+            new ImportGapReporter(input.space(), plan.graph(), report, client)
+                    .send()
+                    .ifPresent(failure -> notes.accept(
+                            "the charts may not show that entries were not stored, because the report failed: "
+                                    + failure));
         }
     }
 

@@ -256,7 +256,8 @@ public final class DeliveryScheduler {
         Span span = service.startDelivery(message);
         return format(message)
                 .map(format -> Future.succeededFuture()
-                        .compose(begun -> format.deliver(message, content, service.fhir(message, tracker, span))))
+                        .compose(begun -> format.deliver(message, content, service.fhir(message, tracker, span)))
+                        .compose(result -> new MessageGapReporter(service).report(format, message, result)))
                 .orElseGet(() -> Future.succeededFuture(
                         DeliveryResult.waiting("The message cannot be delivered, because its format or endpoint '"
                                 + message.format() + "' is no longer in the gateway's settings.")))

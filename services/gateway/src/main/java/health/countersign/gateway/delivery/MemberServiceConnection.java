@@ -44,6 +44,9 @@ public final class MemberServiceConnection {
     private static final int MAX_SENDER_LENGTH = 200;
     private static final Pattern NOT_PRINTABLE = Pattern.compile("[^ -~]+");
 
+    /** The service must not record refused entries as gaps, because {@link MessageGapReporter} reports them. */
+    private static final String PREFERENCES = "return=minimal, import-gaps=none";
+
     private final Vertx vertx;
     private final String address;
     private final OrganizationId self;
@@ -203,8 +206,8 @@ public final class MemberServiceConnection {
     Future<Reply> post(String path, String contentType, Buffer body, Map<String, String> extraHeaders) {
         return send(token -> {
             Map<String, String> headers = new HashMap<>(extraHeaders);
-            headers.putAll(Map.of(
-                    "authorization", "Bearer " + token, "content-type", contentType, "prefer", "return=minimal"));
+            headers.putAll(
+                    Map.of("authorization", "Bearer " + token, "content-type", contentType, "prefer", PREFERENCES));
             return client.post(address + path, headers, body);
         });
     }

@@ -45,6 +45,11 @@ public interface MessageFormatHandler {
         return false;
     }
 
+    /** Returns whether a patient's chart may lack clinical entries if a message of this format is refused. */
+    default boolean importsClinicalData() {
+        return !isOutbound();
+    }
+
     /**
      * Returns the identifiers of a message's patients, as {@code system|value}.
      *

@@ -68,6 +68,13 @@ public record SensitiveMessageDetails(
         return lastRequest().map(Step::by);
     }
 
+    /** Returns whether a user has queued the message again, after it had first been queued. */
+    public boolean wasResent() {
+        return lastRequest()
+                .filter(step -> !step.action().equals(DeliveryMode.NORMAL.action()))
+                .isPresent();
+    }
+
     /** Returns the last action that queued the message. */
     Optional<Step> lastRequest() {
         return history.stream()

@@ -36,6 +36,11 @@ public record X12ClaimHandler(X12Settings settings, MemberServiceConnection serv
     }
 
     @Override
+    public boolean importsClinicalData() {
+        return false;
+    }
+
+    @Override
     public String mediaType() {
         return MEDIA_TYPE;
     }

@@ -72,6 +72,7 @@ record FhirFileSubmitter(Console console, CallerOptions caller, boolean onlyCall
                     console.progressWithRate("entries", run.report().remaining(), UNIT)) {
                 run.send(progress);
             }
+            run.reportGaps(console::note);
             printNotes(run, log);
             if (open != null && !run.isInterrupted()) {
                 open.delete();

@@ -83,6 +83,11 @@ public record PayerResponseHandler(ClaimIntake intake, MemberServiceConnection s
     }
 
     @Override
+    public boolean importsClinicalData() {
+        return false;
+    }
+
+    @Override
     public String mediaType() {
         return X12ClaimHandler.MEDIA_TYPE;
     }
