@@ -12,6 +12,7 @@ process.env.TZ = table.timeZone;
 const { isAlert } = await import('./reading/alert.js');
 const { groupResults } = await import('./reading/series.js');
 const { ageAt } = await import('./reading/patient.js');
+const { currentPregnancyTest } = await import('./reading/pregnancy.js');
 const { read, summarize } = await import('./reading/reading.js');
 const { newestFirst } = await import('./reading/time.js');
 const { languages } = await import('./reading/words.js');
@@ -42,6 +43,10 @@ test('keeping the precision leaves the parsed values unchanged', () => {
   assert.equal(JSON.stringify(parseWithPrecision(json)), JSON.stringify(JSON.parse(json)));
 });
 
+for (const { name, resources, expected } of table.pregnancies) {
+  test(name, () => assert.deepEqual(resources.filter(currentPregnancyTest(resources, now)).map((each) => each.id), expected));
+}
+
 test('ages', () => {
   assert.deepEqual(table.ages.map(({ birthDate }) => ageAt(birthDate, now)), table.ages.map(({ expected }) => expected));
 });
@@ -69,6 +74,16 @@ test('a malformed element never makes a reader fail or print a JavaScript value'
         groupResults(newestFirst([{ resource }]), undefined);
         assert.doesNotMatch(`${reading.title} ${summarize(reading)}`, /undefined|NaN|\[object|native code|null/, JSON.stringify(resource));
       }
+    }
+  }
+});
+
+test('right-to-left text and directional controls never leave their isolate', () => {
+  for (const example of table.readings) {
+    for (const resource of withReplacedElement(example.resource, '\u2069\u05d0 1\u202e\u2067')) {
+      const reading = read(resource, contextOf(example));
+      const outside = [reading.title, summarize(reading), ...reading.notes].join(' ').replace(/\u2068[^\u202e\u2066-\u2069]*\u2069/g, '');
+      assert.doesNotMatch(outside, /[\u05d0\u202e\u2066-\u2069]/, JSON.stringify(resource));
     }
   }
 });

@@ -1,11 +1,13 @@
-// The part of the banner that nobody may overlook: allergies, flags, resuscitation status and doubts about identity.
+// The part of the banner that nobody may overlook: allergies, flags, resuscitation status, pregnancy, implants and doubts about identity.
 
 import { el } from '../element.js';
 import { name } from '../entry.js';
 import { mayRead } from '../permissions.js';
 import { ALERT_TYPES, isAlert } from '../reading/alert.js';
+import { DEVICE_TYPES } from '../reading/device.js';
 import { distinct, join } from '../reading/json.js';
 import { formatResult, formatResultTime } from '../reading/observation.js';
+import { currentPregnancyTest } from '../reading/pregnancy.js';
 import { summarize } from '../reading/reading.js';
 import { isEnteredInError } from '../reading/status.js';
 import { group } from '../record.js';
@@ -97,10 +99,23 @@ function alertItem(entries, view) {
   return item;
 }
 
+/**
+ * Returns the implants. A Device is left out if a statement about its use is shown, which says more.
+ *
+ * @param {View} view
+ */
+function implants(view) {
+  const { record } = view;
+  const all = withPending(view, DEVICE_TYPES, (each) => record.read(each).group === 'current');
+  const stated = new Set(all.filter((each) => each.type === 'DeviceUseStatement').map((each) => record.target(each, each.resource.device)));
+  return all.filter((each) => !stated.has(each));
+}
+
 /** @param {View} view */
 function flags(view) {
   const { record } = view;
-  const all = withPending(view, ALERT_TYPES, (each) => isAlert(each.resource, record.now));
+  const isPregnancy = currentPregnancyTest([...record.of('Observation'), ...record.of('Condition')].map((/** @type {Entry} */ each) => each.resource), record.now);
+  const all = [...withPending(view, ALERT_TYPES, (each) => isAlert(each.resource, record.now) || isPregnancy(each.resource)), ...implants(view)];
   const shown = [...group(all, (/** @type {Entry} */ each) => join(' ', [record.title(each), each.type === 'Observation' && !each.awaiting ? '' : summarize(record.read(each))])).values()];
   return shown.length > 0 && el('div', { class: 'notice warning flags' }, el('h2', {}, labels.alerts), el('ul', {}, shown.map((entries) => alertItem(entries, view))));
 }

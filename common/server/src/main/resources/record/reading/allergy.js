@@ -1,7 +1,7 @@
 // Reads an AllergyIntolerance. A statement such as "No known allergies" is not an allergy.
 
 import { codesIn, formatCode, formatConcept, formatConcepts, HL7, isStated, realCodings, systemOf } from './datatypes.js';
-import { distinct, extension, join, lookup, many, textOf } from './json.js';
+import { displayText, distinct, extension, join, lookup, many, textOf } from './json.js';
 import { hasReaction, resolution } from './resolution.js';
 import { absenceStatement, modifiers } from './status.js';
 import { EXPOSURE_RISK, title } from './title.js';
@@ -52,7 +52,7 @@ const codedSubstances = (concept) => (absenceStatement(concept)
 /** @type {(reaction: Json, allergen: string) => string} */
 function formatReaction(reaction, allergen) {
   const substance = formatConcept(reaction.substance);
-  const symptoms = distinct([formatConcepts(reaction.manifestation), textOf(reaction.description)]).join(', ');
+  const symptoms = distinct([formatConcepts(reaction.manifestation), displayText(reaction.description)]).join(', ');
   return join(': ', [substance !== allergen && substance, join(' ', [symptoms, reaction.severity && `(${formatCode(reaction.severity)})`])]);
 }
 

@@ -1,8 +1,9 @@
 // One formatter for each FHIR data type. Text from a record is never translated or shortened.
 
 import { language } from '../words.js';
+import { isolate } from './bidi.js';
 import { decimalPlaces } from './decimals.js';
-import { choice, distinct, extension, join, lookup, many, textOf } from './json.js';
+import { choice, displayText, distinct, extension, join, lookup, many, textOf } from './json.js';
 import { formatDate, formatDateTime } from './time.js';
 import { terms } from './words.js';
 
@@ -121,7 +122,7 @@ function formatCodings(concept) {
 /** @type {(concept: Json) => string} */
 export function formatConcept(concept) {
   if (concept === undefined) return '';
-  const name = writtenText(concept) || formatCodings(concept) || formatAbsentReason(concept);
+  const name = isolate(writtenText(concept) || formatCodings(concept) || formatAbsentReason(concept));
   return concept?.extension ? join(', ', [name, formatConcept(extension(concept, DUTCH_LATERALITY)?.valueCodeableConcept)]) : name;
 }
 
@@ -155,7 +156,7 @@ export const haveSameUnit = (one, other) => (one?.code && other?.code && one.sys
 export function formatQuantity(quantity) {
   const value = formatMagnitude(quantity);
   if (!value) return formatAbsentReason(quantity) || formatAbsentReason(quantity?._value);
-  return join(' ', [textOf(quantity.comparator).replace('<=', '≤').replace('>=', '≥'), value, formatUnit(quantity)]);
+  return join(' ', [textOf(quantity.comparator).replace('<=', '≤').replace('>=', '≥'), value, isolate(formatUnit(quantity))]);
 }
 
 /**
@@ -210,20 +211,20 @@ export function formatPeriod(period, format = formatDate) {
 }
 
 /** @type {(name: Json) => string} */
-export const formatName = (name) => textOf(name?.text) || join(' ', [name?.prefix, name?.given, name?.family, name?.suffix].flatMap(many).map(textOf));
+export const formatName = (name) => isolate(textOf(name?.text) || join(' ', [name?.prefix, name?.given, name?.family, name?.suffix].flatMap(many).map(textOf)));
 
 /** @type {(address: Json) => string} */
-export const formatAddress = (address) => textOf(address?.text)
-  || join(', ', [...many(address?.line), address?.city, address?.district, join(' ', [address?.state, address?.postalCode].map(textOf)), address?.country].map(textOf));
+export const formatAddress = (address) => isolate(textOf(address?.text)
+  || join(', ', [...many(address?.line), address?.city, address?.district, join(' ', [address?.state, address?.postalCode].map(textOf)), address?.country].map(textOf)));
 
 /** @type {(contact: Json) => string} */
-export const formatContactPoint = (contact) => textOf(contact?.value) && join(' ', [textOf(contact.value), contact.use && `(${formatCode(contact.use)})`]);
+export const formatContactPoint = (contact) => textOf(contact?.value) && join(' ', [displayText(contact.value), contact.use && `(${formatCode(contact.use)})`]);
 
 /** @type {(identifier: Json) => string} */
-export const formatIdentifier = (identifier) => textOf(identifier?.value) && join(' ', [formatConcept(identifier.type), identifier.value]);
+export const formatIdentifier = (identifier) => textOf(identifier?.value) && join(' ', [formatConcept(identifier.type), displayText(identifier.value)]);
 
 /** @type {(reference: Json) => string} */
-export const formatReference = (reference) => textOf(reference?.display) || formatIdentifier(reference?.identifier) || textOf(reference?.reference);
+export const formatReference = (reference) => displayText(reference?.display) || formatIdentifier(reference?.identifier) || textOf(reference?.reference);
 
 /** @type {(data: Json) => string} */
 const formatSamples = (data) => terms.samples(textOf(data?.data).split(' ').filter(Boolean).length);
@@ -236,7 +237,7 @@ const FORMATTERS = {
   Address: formatAddress,
   Age: formatDuration,
   Annotation: (note) => textOf(note?.text),
-  Attachment: (attachment) => join(', ', [attachment?.title, attachment?.contentType].map(textOf)),
+  Attachment: (attachment) => join(', ', [attachment?.title, attachment?.contentType].map(displayText)),
   Base64Binary: formatBase64,
   Boolean: (value) => formatCode(textOf(value)),
   Code: formatCode,
@@ -268,7 +269,7 @@ const FORMATTERS = {
  * @param {Json} value
  * @returns {string} an empty string for a complex type without a formatter
  */
-export const formatValue = (type, value) => (lookup(FORMATTERS, type) ?? textOf)(value) || textOf(value);
+export const formatValue = (type, value) => lookup(FORMATTERS, type)?.(value) || displayText(value);
 
 /**
  * Formats a choice element, such as `value[x]`.

@@ -2,7 +2,7 @@
 
 import { formatConcept, formatConcepts, formatDuration, formatMagnitude, formatNumber, formatPeriod, formatQuantity, formatRange, formatRatio, formatUnit, codesIn, HL7, timeUnitOf } from './datatypes.js';
 import { withoutTrailingZeros } from './decimals.js';
-import { distinct, join, lookup, many, textOf } from './json.js';
+import { displayText, distinct, join, lookup, many, textOf } from './json.js';
 import { DAY_MILLIS, formatDateTime } from './time.js';
 import { terms } from './words.js';
 
@@ -45,7 +45,7 @@ function formatWhen({ when, offset }) {
 /** @type {(timing: Json) => string} */
 function formatTimingCode(timing) {
   const [abbreviation] = codesIn(timing.code, `${HL7}v3-GTSAbbreviation`);
-  return textOf(timing.code?.text) || lookup(terms.abbreviations, abbreviation) || formatConcept(timing.code);
+  return displayText(timing.code?.text) || lookup(terms.abbreviations, abbreviation) || formatConcept(timing.code);
 }
 
 /**
@@ -116,7 +116,7 @@ function formatLimits({ maxDosePerPeriod, maxDosePerAdministration, maxDosePerLi
  * @type {(dosage: Json) => string}
  */
 export function formatDosage(recorded) {
-  if (typeof recorded !== 'object') return textOf(recorded);
+  if (typeof recorded !== 'object') return displayText(recorded);
   const dosage = withoutTrailingZeros(recorded);
   const amounts = many(dosage.doseAndRate ?? dosage);
   const reason = formatConcept(dosage.asNeededCodeableConcept);
@@ -126,7 +126,7 @@ export function formatDosage(recorded) {
     ...[dosage.route, dosage.site, dosage.method].map(formatConcept),
     ...formatLimits(dosage),
   ]);
-  return distinct([textOf(dosage.text), structured, formatConcepts(dosage.additionalInstruction), textOf(dosage.patientInstruction)]).join(' — ');
+  return distinct([displayText(dosage.text), structured, formatConcepts(dosage.additionalInstruction), displayText(dosage.patientInstruction)]).join(' — ');
 }
 
 /**

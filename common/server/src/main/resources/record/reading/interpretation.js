@@ -2,7 +2,8 @@
 
 import { codesIn, formatConcept, formatConcepts, formatDuration, formatRange, formatUnit, haveSameUnit, HL7, SNOMED } from './datatypes.js';
 import { durationMillis } from './dosage.js';
-import { distinct, join, lookup, many, textOf } from './json.js';
+import { displayText, distinct, join, lookup, many, textOf } from './json.js';
+import { parseQuantity, parseRange } from './range-text.js';
 import { clinicalDate, startOf } from './time.js';
 import { terms } from './words.js';
 
@@ -51,7 +52,7 @@ export const worst = (severities) => severities.find((each) => each === 'critica
 export function formatReferenceRange(range) {
   const age = formatRange(range.age, formatDuration);
   const labels = join(', ', [formatConcept(range.type), formatConcepts(range.appliesTo), age && terms.age(age)]);
-  return join(' ', [distinct([formatRange(range), textOf(range.text)]).join(', '), labels && `(${labels})`]);
+  return join(' ', [distinct([formatRange(range), displayText(range.text)]).join(', '), labels && `(${labels})`]);
 }
 
 /** @type {(range: Json, patient: Json) => boolean} */
@@ -94,29 +95,36 @@ export const applicableRanges = (result, patient) => many(result.referenceRange)
  */
 export const comparableLimit = (limit, quantity) => (typeof limit?.value === 'number' && (!formatUnit(limit) || haveSameUnit(limit, quantity)) ? limit.value : NaN);
 
+/** @typedef {'above' | 'below' | 'within' | 'unknown'} Position */
+
 /**
- * A value such as "< 5" lies outside a range only if every value that it stands for does.
+ * A value such as "< 5" lies outside or within a range only if every value that it stands for does.
  *
- * @type {(quantity: Json, range: Json) => string}
+ * @type {(quantity: Json, range: Json) => Position}
  */
 function compare(quantity, range) {
   const { value } = quantity;
   const comparator = textOf(quantity.comparator);
   const [low, high] = [range.low, range.high].map((limit) => comparableLimit(limit, quantity));
-  if (!comparator.startsWith('<') && (value > high || (value === high && comparator === '>'))) return terms.aboveRange;
-  return !comparator.startsWith('>') && (value < low || (value === low && comparator === '<')) ? terms.belowRange : '';
+  const [isUpperBound, isLowerBound] = [comparator.startsWith('<'), comparator.startsWith('>')];
+  if (!isUpperBound && (value > high || (value === high && (comparator === '>' || range.high.comparator === '<')))) return 'above';
+  if (!isLowerBound && (value < low || (value === low && (comparator === '<' || range.low.comparator === '>')))) return 'below';
+  const meetsHigh = !range.high || (!isLowerBound && value <= high);
+  const meetsLow = !range.low || (isUpperBound ? low === 0 : value >= low);
+  return meetsHigh && meetsLow ? 'within' : 'unknown';
 }
 
 /**
- * Compares a value with its ranges. With several ranges, the value is flagged only if all of them agree.
+ * Compares a value with its ranges. With several ranges, the position is known only if all of them agree.
  *
- * @type {(result: Json, patient: Json) => string}
+ * @type {(result: Json, patient: Json) => Position | undefined} nothing if the value is not a number
  */
-function rangeVerdict(result, patient) {
-  const quantity = result.valueQuantity ?? { value: result.valueInteger };
-  if (typeof quantity.value !== 'number') return '';
-  const verdicts = new Set(applicableRanges(result, patient).filter((range) => range.low || range.high).map((range) => compare(quantity, range)));
-  return verdicts.size === 1 ? [...verdicts][0] : '';
+function positionOf(result, patient) {
+  const quantity = result.valueQuantity ?? (result.valueString ? parseQuantity(result.valueString) : { value: result.valueInteger });
+  if (typeof quantity?.value !== 'number') return undefined;
+  const ranges = applicableRanges(result, patient).map((range) => (range.low || range.high ? range : parseRange(range.text, quantity))).filter(Boolean);
+  const positions = new Set(ranges.map((range) => compare(quantity, range)));
+  return positions.size === 1 ? [...positions][0] : 'unknown';
 }
 
 /**
@@ -130,9 +138,9 @@ function flagCodes(concept) {
 }
 
 /**
- * Interprets an Observation or one of its components.
+ * Interprets an Observation or one of its components. A number without a flag or a comparable range is unassessed.
  *
- * @type {(result: Json, patient: Json) => {text: string, severity: Severity}}
+ * @type {(result: Json, patient: Json) => {text: string, severity: Severity, isUnassessed: boolean}}
  */
 export function interpret(result, patient) {
   const concepts = many(result.interpretation);
@@ -143,7 +151,9 @@ export function interpret(result, patient) {
   });
   /** @type {(list: string[]) => boolean} */
   const isAnyOf = (list) => codes.some((code) => list.includes(code));
-  const verdict = isAnyOf([...CRITICAL, ...ABNORMAL, ...NORMAL]) ? '' : rangeVerdict(result, patient);
+  const position = isAnyOf([...CRITICAL, ...ABNORMAL, ...NORMAL]) ? undefined : positionOf(result, patient);
+  const verdict = (position === 'above' && terms.aboveRange) || (position === 'below' && terms.belowRange);
   const isAbnormal = isAnyOf(ABNORMAL) || Boolean(verdict);
-  return { text: distinct([...texts, verdict]).join(', '), severity: (isAnyOf(CRITICAL) && 'critical') || (isAbnormal ? 'abnormal' : undefined) };
+  const text = distinct([...texts, verdict]).join(', ');
+  return { text, severity: (isAnyOf(CRITICAL) && 'critical') || (isAbnormal ? 'abnormal' : undefined), isUnassessed: position === 'unknown' && !text };
 }

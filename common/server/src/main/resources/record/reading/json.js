@@ -1,5 +1,7 @@
 // Tolerant access to FHIR JSON. Records from other systems may have a single value where FHIR has a list.
 
+import { isolate } from './bidi.js';
+
 /** @typedef {any} Json a FHIR resource, or one of its elements */
 
 /** @type {(value: Json) => Json[]} */
@@ -14,6 +16,13 @@ export function many(value) {
  * @type {(value: Json) => string}
  */
 export const textOf = (value) => (value === null || value === undefined || typeof value === 'object' ? '' : String(value));
+
+/**
+ * Returns a primitive value as text that can be joined with other text, whatever its writing direction.
+ *
+ * @type {(value: Json) => string}
+ */
+export const displayText = (value) => isolate(textOf(value));
 
 /** @type {(separator: string, parts: unknown[]) => string} */
 export const join = (separator, parts) => parts.filter(Boolean).join(separator);

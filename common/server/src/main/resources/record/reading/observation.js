@@ -1,6 +1,6 @@
 // Reads an Observation.
 
-import { codesIn, formatChoice, formatConcept, formatMagnitude, formatPeriod, formatQuantity, formatReference, haveSameUnit, HL7, LOINC } from './datatypes.js';
+import { codesIn, formatChoice, formatConcept, formatMagnitude, formatPeriod, formatQuantity, formatReference, formatUnit, haveSameUnit, HL7, LOINC } from './datatypes.js';
 import { formatReferenceRange, interpret, worst } from './interpretation.js';
 import { distinct, join, many, textOf } from './json.js';
 import { clinicalDate, formatDateTime } from './time.js';
@@ -19,6 +19,15 @@ const OWN_FOCUS_TYPES = ['Condition', 'Procedure', 'Observation', 'MedicationReq
 
 /** The LOINC codes of FHIR's vital signs profiles, for Observations without a category. */
 const VITAL_SIGNS = ['85353-1', '9279-1', '8867-4', '2708-6', '59408-5', '8310-5', '8302-2', '9843-4', '29463-7', '39156-5', '85354-9', '55284-4', SYSTOLIC, DIASTOLIC];
+
+/** Scores and answers have no normal range. */
+const CATEGORIES_WITHOUT_RANGE = ['survey', 'social-history', 'activity'];
+
+/** The LOINC codes of body size, growth percentiles and pain scores. */
+const CODES_WITHOUT_RANGE = ['8302-2', '8306-3', '29463-7', '3141-9', '39156-5', '9843-4', '8287-5', '59576-9', '77606-2', '8289-1', '72514-3', '38208-5'];
+
+/** Outside the laboratory, these units measure the size of the body. */
+const SIZE_UNITS = ['kg', 'g', 'lb', 'lbs', 'oz', 'm', 'cm', 'in', 'ft', 'm²', 'kg/m²'];
 
 /** @type {(observation: Json) => 'vital-signs' | 'laboratory' | 'other'} */
 export function categoryOf(observation) {
@@ -54,19 +63,29 @@ export function formatResult(observation) {
 }
 
 /**
- * Interprets an Observation together with its components.
+ * Returns whether a reader could take a value without a flag for a normal one.
  *
- * @type {(observation: Json, patient: Json) => ReturnType<typeof interpret>}
+ * @type {(observation: Json) => boolean}
+ */
+const needsAssessment = (observation) => categoryOf(observation) === 'laboratory' || !(SIZE_UNITS.includes(formatUnit(observation.valueQuantity))
+  || codesIn(observation.code, LOINC).some((code) => CODES_WITHOUT_RANGE.includes(code))
+  || codesIn(observation.category, `${HL7}observation-category`, '').some((code) => CATEGORIES_WITHOUT_RANGE.includes(code)));
+
+/**
+ * Interprets an Observation together with its components. The result is marked once if nothing in it is flagged and a number
+ * could not be assessed.
+ *
+ * @type {(observation: Json, patient: Json) => {text: string, severity: import('./interpretation.js').Severity}}
  */
 export function interpretResult(observation, patient) {
   // The ranges of a fetus or a donor do not depend on the patient's sex.
   const subject = observation.focus ? undefined : patient;
   const own = interpret(observation, subject);
   const parts = many(observation.component).map((each) => ({ name: formatConcept(each.code), ...interpret(each, subject) }));
-  return {
-    text: join('; ', [own.text, ...parts.filter((each) => each.text).map((each) => join(': ', [each.name, each.text]))]),
-    severity: worst([own, ...parts].map((each) => each.severity)),
-  };
+  const severity = worst([own, ...parts].map((each) => each.severity));
+  const text = join('; ', [own.text, ...parts.filter((each) => each.text).map((each) => join(': ', [each.name, each.text]))]);
+  const isMarked = !severity && !own.text && [own, ...parts].some((each) => each.isUnassessed) && needsAssessment(observation);
+  return { text: join('; ', [text, isMarked && (text ? terms.restNotAssessed : terms.notAssessed)]), severity };
 }
 
 /** @type {(observation: Json) => string} */

@@ -1,8 +1,8 @@
 // Reads a Patient: current name, age, death and contact details.
 
 import { formatConcepts, formatContactPoint, formatName } from './datatypes.js';
-import { join, many, textOf } from './json.js';
-import { DAY_MILLIS, endOf, formatDate, hasEnded, startOf } from './time.js';
+import { displayText, join, many, textOf } from './json.js';
+import { DAY_MILLIS, endOf, formatDate, hasEnded, startOf, startsLater } from './time.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -14,11 +14,20 @@ import { terms } from './words.js';
  */
 export const isFormer = (element, now) => ['old', 'maiden'].includes(element.use) || hasEnded(element.period, now);
 
-/** @type {(patient: Json) => string} */
-export function patientName(patient) {
-  const names = many(patient?.name).filter(formatName);
-  const current = names.filter((name) => !['old', 'maiden'].includes(name.use) && !name.period?.end);
-  return formatName(current.find((name) => name.use === 'official') ?? current[0] ?? names[0]);
+/** The uses of a name, best first. A name without one of these uses ranks as the empty string. */
+const NAME_USES = ['official', 'usual', '', 'temp', 'anonymous', 'old', 'maiden', 'nickname'];
+
+/**
+ * Returns the name by which a person is identified. A name that is not valid today ranks with the old ones, of which the one
+ * that ended last is preferred.
+ *
+ * @type {(person: Json, now?: number) => string}
+ */
+export function patientName(person, now = Date.now()) {
+  const rank = (/** @type {Json} */ name) => Math.max(NAME_USES.indexOf(NAME_USES.includes(name.use) ? name.use : ''),
+    hasEnded(name.period, now) || startsLater(name.period, now) ? NAME_USES.indexOf('old') : 0);
+  const end = (/** @type {Json} */ name) => (hasEnded(name.period, now) ? endOf(name.period.end) : Number.MIN_SAFE_INTEGER);
+  return formatName(many(person?.name).filter(formatName).sort((one, other) => rank(one) - rank(other) || end(other) - end(one))[0]);
 }
 
 /** @type {(patient: Json) => boolean} */
@@ -74,5 +83,5 @@ export const formatTelecom = (telecom, now) => many(telecom).filter(formatContac
  * @type {(patient: Json, now: number) => string[]}
  */
 export const formatContacts = (patient, now) => many(patient.contact).filter((contact) => !isFormer(contact, now))
-  .map((contact) => join(', ', [formatName(contact.name) || textOf(contact.organization?.display), formatConcepts(contact.relationship), ...formatTelecom(contact.telecom, now)]))
+  .map((contact) => join(', ', [formatName(contact.name) || displayText(contact.organization?.display), formatConcepts(contact.relationship), ...formatTelecom(contact.telecom, now)]))
   .filter(Boolean);

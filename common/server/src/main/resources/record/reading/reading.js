@@ -3,15 +3,18 @@
 
 import { directiveDecisions } from './alert.js';
 import { readAllergy } from './allergy.js';
+import { isolateRest } from './bidi.js';
 import { readClaim, readClaimResponse, readPayment } from './claim.js';
 import { readCondition } from './condition.js';
 import { formatChoice, formatConcept, formatConcepts, formatPeriod } from './datatypes.js';
+import { readDevice } from './device.js';
 import { formatDosages, formatTiming } from './dosage.js';
 import { distinct, join, lookup, many, textOf } from './json.js';
 import { readMedication } from './medication.js';
 import { readUncoded } from './narrative.js';
 import { readObservation } from './observation.js';
 import { formatDeath, formatTelecom } from './patient.js';
+import { pregnancyDoubt } from './pregnancy.js';
 import { qualifiers } from './status.js';
 import { clinicalDate, formatDate } from './time.js';
 import { title } from './title.js';
@@ -87,6 +90,8 @@ const READERS = {
   Claim: readClaim,
   ClaimResponse: readClaimResponse,
   Condition: readCondition,
+  Device: readDevice,
+  DeviceUseStatement: readDevice,
   Encounter: readVisit,
   ExplanationOfBenefit: readClaimResponse,
   MedicationRequest: readMedication,
@@ -108,12 +113,12 @@ const emptyContext = () => ({ now: Date.now(), patient: undefined, resolve: () =
 export function read(resource, context = emptyContext()) {
   const { group, severity, labels = [], details } = (lookup(READERS, resource.resourceType) ?? readOther)(resource, context);
   return {
-    title: title(resource, context),
+    title: isolateRest(title(resource, context)),
     group,
     severity,
-    labels: distinct([...qualifiers(resource), ...statedDoubts(resource), ...labels]),
-    details: distinct([...details, ...readUncoded(resource)]),
-    notes: distinct(many(resource.note).map((note) => textOf(note.text))),
+    labels: distinct([...qualifiers(resource), ...statedDoubts(resource), pregnancyDoubt(resource, context.now), ...labels]).map(isolateRest),
+    details: distinct([...details, ...readUncoded(resource)]).map(isolateRest),
+    notes: distinct(many(resource.note).map((note) => textOf(note.text))).map(isolateRest),
   };
 }
 

@@ -33,7 +33,7 @@ export const hasReaction = (allergy) => many(allergy.reaction)
   .some((reaction) => textOf(reaction.severity) || [reaction.substance, reaction.manifestation, reaction.description].flatMap(many).some(isMeaningful));
 
 /** @type {(resource: Json) => string} */
-const abatementDate = (resource) => textOf(resource.abatementDateTime ?? resource.abatementPeriod?.end ?? resource.abatementPeriod?.start);
+export const abatementDate = (resource) => textOf(resource.abatementDateTime ?? resource.abatementPeriod?.end ?? resource.abatementPeriod?.start);
 
 /** @type {(resource: Json, now: number) => boolean} */
 function hasAbated(resource, now) {

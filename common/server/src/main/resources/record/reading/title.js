@@ -1,8 +1,9 @@
 // Names a resource, and the resources that it refers to.
 
-import { codesIn, formatConcept, formatConcepts, formatName, formatQuantity, formatRatio, formatReference, HL7, isStated } from './datatypes.js';
+import { isolateRest } from './bidi.js';
+import { codesIn, formatConcept, formatConcepts, formatQuantity, formatRatio, formatReference, HL7, isStated } from './datatypes.js';
 import { withoutTrailingZeros } from './decimals.js';
-import { distinct, extension, join, lookup, many, textOf } from './json.js';
+import { displayText, distinct, extension, join, lookup, many, textOf } from './json.js';
 import { patientName } from './patient.js';
 import { absenceStatement } from './status.js';
 import { terms } from './words.js';
@@ -71,7 +72,7 @@ function medicationTitle(medication, holder, context) {
 /** @type {(resource: Json, context: Context) => string} */
 function referencedMedication(resource, context) {
   const medication = resolve(resource.medicationReference, resource, context);
-  const display = textOf(resource.medicationReference?.display);
+  const display = displayText(resource.medicationReference?.display);
   const name = medication ? medicationTitle(medication, resource, context) : '';
   return name && isBareCode(medication.code) ? join(', ', [display, name]) : name || display;
 }
@@ -95,13 +96,23 @@ const readableConcepts = (concepts) => formatConcepts(many(concepts).filter((eac
 const directiveTitle = (consent) => distinct(codesIn(consent.category, `${HL7}consentcategorycodes`).map((code) => lookup(terms.directives, code))).join(', ')
   || (codesIn(consent.scope, `${HL7}consentscope`).includes('adr') ? terms.directives.acd : '');
 
-/** @type {Record<string, (resource: Json) => string>} */
+/** @type {(statement: Json, context: Context) => string} */
+function deviceTitle(statement, context) {
+  const device = resolve(statement.device, statement, context);
+  return displayText(statement.device?.display) || (device?.resourceType === 'Device' ? title(device, context) : '');
+}
+
+/** @type {(person: Json, context: Context) => string} */
+const personName = (person, { now }) => patientName(person, now);
+
+/** @type {Record<string, (resource: Json, context: Context) => string>} */
 const FALLBACK_TITLES = {
   AllergyIntolerance: allergen,
   Appointment: (resource) => textOf(resource.description) || readableConcepts(resource.serviceType),
   Consent: (resource) => readableConcepts(resource.category) || directiveTitle(resource),
-  Coverage: (resource) => distinct(many(resource.payor).map((payor) => textOf(payor.display))).join(', '),
+  Coverage: (resource) => distinct(many(resource.payor).map((payor) => displayText(payor.display))).join(', '),
   Device: (resource) => textOf(many(resource.deviceName)[0]?.name),
+  DeviceUseStatement: deviceTitle,
   Encounter: (resource) => readableConcepts(resource.type) || lookup(terms.encounterClasses, resource.class?.code) || textOf(resource.class?.display),
   FamilyMemberHistory: (resource) => join(': ', [formatConcept(resource.relationship), formatConcepts(many(resource.condition).map((each) => each.code))]),
   Goal: (resource) => formatConcept(resource.description),
@@ -109,9 +120,9 @@ const FALLBACK_TITLES = {
   MedicationDispense: () => terms.unnamedMedication,
   MedicationRequest: () => terms.unnamedMedication,
   MedicationStatement: () => terms.unnamedMedication,
-  Patient: patientName,
-  Practitioner: (resource) => formatName(many(resource.name)[0]),
-  RelatedPerson: (resource) => formatName(many(resource.name)[0]),
+  Patient: personName,
+  Practitioner: personName,
+  RelatedPerson: personName,
 };
 
 /**
@@ -122,7 +133,7 @@ const FALLBACK_TITLES = {
 export function title(resource, context) {
   const concept = namingConcept(resource);
   return absenceStatement(concept) || (resource.resourceType === 'Medication' ? medicationTitle(resource, resource, context) : conceptTitle(concept, resource))
-    || referencedMedication(resource, context) || lookup(FALLBACK_TITLES, resource.resourceType)?.(resource) || textOf(resource.title)
+    || referencedMedication(resource, context) || lookup(FALLBACK_TITLES, resource.resourceType)?.(resource, context) || textOf(resource.title)
     || textOf(resource.name) || readableConcepts(resource.type) || readableConcepts(resource.category) || typeName(resource);
 }
 
@@ -133,5 +144,5 @@ export function title(resource, context) {
  */
 export function referenceTitle(reference, resource, context) {
   const target = !reference?.display && resolve(reference, resource, context);
-  return target ? title(target, context) : textOf(reference?.display);
+  return target ? isolateRest(title(target, context)) : displayText(reference?.display);
 }

@@ -1,6 +1,6 @@
 // Reads the reasons why the status or the content of an entry is in doubt.
 
-import { many, textOf } from './json.js';
+import { displayText, many } from './json.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -13,7 +13,7 @@ const UNCERTAINTY = 'https://countersign.health/uncertainty';
  * @type {(resource: Json) => string[]}
  */
 export const statedDoubts = (resource) => many(resource.extension).filter((each) => each.url === UNCERTAINTY)
-  .map((each) => terms.uncertain(textOf(each.valueString) || terms.noReason));
+  .map((each) => terms.uncertain(displayText(each.valueString) || terms.noReason));
 
 /** @type {(resource: Json) => boolean} */
 export const isDoubted = (resource) => statedDoubts(resource).length > 0;

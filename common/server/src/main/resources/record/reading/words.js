@@ -110,6 +110,9 @@ const en = {
   referenceRange: phrase('reference range '),
   aboveRange: 'above range',
   belowRange: 'below range',
+  notAssessed: 'not assessed',
+  restNotAssessed: 'other values not assessed',
+  pregnancyTooOld: 'older than a pregnancy can last',
   interpretations: /** @type {Table} */ ({
     HH: 'critically high', LL: 'critically low', AA: 'critically abnormal', H: 'high', L: 'low', HU: 'significantly high', LU: 'significantly low',
     'H>': 'significantly high', 'L<': 'significantly low', A: 'abnormal', N: 'normal', '>': 'above the measuring range', '<': 'below the measuring range',
@@ -266,6 +269,9 @@ const de = {
   referenceRange: phrase('Referenzbereich '),
   aboveRange: 'über dem Referenzbereich',
   belowRange: 'unter dem Referenzbereich',
+  notAssessed: 'nicht bewertet',
+  restNotAssessed: 'übrige Werte nicht bewertet',
+  pregnancyTooOld: 'älter, als eine Schwangerschaft dauern kann',
   interpretations: {
     HH: 'kritisch erhöht', LL: 'kritisch erniedrigt', AA: 'kritisch auffällig', H: 'erhöht', L: 'erniedrigt', HU: 'stark erhöht', LU: 'stark erniedrigt',
     'H>': 'stark erhöht', 'L<': 'stark erniedrigt', A: 'auffällig', N: 'normal', '>': 'über dem Messbereich', '<': 'unter dem Messbereich',

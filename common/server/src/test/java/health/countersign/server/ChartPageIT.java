@@ -166,6 +166,17 @@ class ChartPageIT extends MemberApiTestBase {
     }
 
     @Test
+    void showsDangerThatNoSourceHasFlagged() throws IOException {
+        openCase("cases/chart", "13-other-kinds");
+        assertThat(page.locator(".banner-core .flags li"))
+                .hasText(new String[] {"Pregnancy status: Pregnant, Dec 1, 2026", "Cardiac pacemaker: MR unsafe"});
+
+        openCase("cases/chart", "08-danger-without-range");
+        assertRow(LABORATORY, "Potassium", "7.9 mmol/L above range");
+        assertRow("Vital signs", "Blood pressure", "240/140 mmHg not assessed");
+    }
+
+    @Test
     void marksTheSupersededLetterAndShowsTheCurrentText() throws IOException {
         openCase("17-discharge-letter");
 
@@ -237,7 +248,11 @@ class ChartPageIT extends MemberApiTestBase {
 
     /** Imports a case, each entry through an organization that may write it, and opens its record. */
     private static void openCase(String name) throws IOException {
-        Path file = SampleDataLocator.sharedPath("cases/record-page").resolve(name + ".json");
+        openCase("cases/record-page", name);
+    }
+
+    private static void openCase(String folder, String name) throws IOException {
+        Path file = SampleDataLocator.sharedPath(folder).resolve(name + ".json");
         List<JsonObject> resources = new JsonObject(Files.readString(file))
                 .getJsonArray("entry").stream()
                         .map(JsonObject.class::cast)

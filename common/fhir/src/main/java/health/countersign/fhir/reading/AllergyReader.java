@@ -5,6 +5,7 @@ import static health.countersign.fhir.reading.Codings.codesIn;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatCode;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
+import static health.countersign.fhir.reading.FhirJson.displayText;
 import static health.countersign.fhir.reading.FhirJson.extension;
 import static health.countersign.fhir.reading.FhirJson.flatten;
 import static health.countersign.fhir.reading.FhirJson.many;
@@ -81,8 +82,8 @@ final class AllergyReader {
 
     private static String formatReaction(JsonNode reaction, String allergen) {
         String substance = formatConcept(reaction.path("substance"));
-        String symptoms =
-                join(", ", distinct(formatConcepts(reaction.path("manifestation")), text(reaction, "description")));
+        String symptoms = join(
+                ", ", distinct(formatConcepts(reaction.path("manifestation")), displayText(reaction, "description")));
         return join(
                 ": ",
                 when(!substance.equals(allergen), substance),

@@ -1,5 +1,6 @@
 package health.countersign.fhir.reading;
 
+import static health.countersign.fhir.reading.BidiText.isolate;
 import static health.countersign.fhir.reading.Codings.realCodings;
 import static health.countersign.fhir.reading.Codings.systemOf;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
@@ -75,7 +76,7 @@ final class AllergyStatements {
                         realCodings(code),
                         coding -> when(
                                 SUBSTANCE_SYSTEMS.contains(systemOf(coding)),
-                                DataTypeFormatter.formatCoding(coding)))));
+                                isolate(DataTypeFormatter.formatCoding(coding))))));
     }
 
     /** Every coding must agree, because one without a display name could be an allergen. */

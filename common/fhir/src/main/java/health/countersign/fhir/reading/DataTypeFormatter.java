@@ -1,9 +1,11 @@
 package health.countersign.fhir.reading;
 
+import static health.countersign.fhir.reading.BidiText.isolate;
 import static health.countersign.fhir.reading.Codings.HL7;
 import static health.countersign.fhir.reading.Codings.systemOf;
 import static health.countersign.fhir.reading.FhirDate.formatDate;
 import static health.countersign.fhir.reading.FhirJson.at;
+import static health.countersign.fhir.reading.FhirJson.displayText;
 import static health.countersign.fhir.reading.FhirJson.extension;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.has;
@@ -100,7 +102,7 @@ final class DataTypeFormatter {
         }
         return join(
                 ", ",
-                nameOf(concept),
+                isolate(nameOf(concept)),
                 formatConcept(extension(concept, DUTCH_LATERALITY).path("valueCodeableConcept")));
     }
 
@@ -146,7 +148,7 @@ final class DataTypeFormatter {
         if (value.isEmpty()) {
             return firstOf(formatAbsentReason(quantity), formatAbsentReason(quantity.path("_value")));
         }
-        return join(" ", text(quantity, "comparator").replace("<=", "≤").replace(">=", "≥"), value, unit);
+        return join(" ", text(quantity, "comparator").replace("<=", "≤").replace(">=", "≥"), value, isolate(unit));
     }
 
     /** Returns the UCUM code of a quantity of time, such as {@code d}, or an empty string. */
@@ -236,11 +238,11 @@ final class DataTypeFormatter {
         List<JsonNode> parts = Stream.of("prefix", "given", "family", "suffix")
                 .flatMap(part -> many(name, part).stream())
                 .toList();
-        return firstOf(text(name, "text"), join(" ", texts(parts, FhirJson::text)));
+        return isolate(firstOf(text(name, "text"), join(" ", texts(parts, FhirJson::text))));
     }
 
     static String formatAddress(JsonNode address) {
-        return firstOf(
+        return isolate(firstOf(
                 text(address, "text"),
                 join(
                         ", ",
@@ -248,20 +250,20 @@ final class DataTypeFormatter {
                         text(address, "city"),
                         text(address, "district"),
                         join(" ", text(address, "state"), text(address, "postalCode")),
-                        text(address, "country")));
+                        text(address, "country"))));
     }
 
     static String formatContactPoint(JsonNode contact, String use) {
-        return enclosed("", text(contact, "value"), enclosed(" (", formatCode(use), ")"));
+        return enclosed("", displayText(contact, "value"), enclosed(" (", formatCode(use), ")"));
     }
 
     static String formatIdentifier(JsonNode identifier) {
-        return prefixed(enclosed("", formatConcept(identifier.path("type")), " "), text(identifier, "value"));
+        return prefixed(enclosed("", formatConcept(identifier.path("type")), " "), displayText(identifier, "value"));
     }
 
     static String formatReference(JsonNode reference) {
         return firstOf(
-                text(reference, "display"),
+                displayText(reference, "display"),
                 formatIdentifier(reference.path("identifier")),
                 text(reference, "reference"));
     }
@@ -270,7 +272,7 @@ final class DataTypeFormatter {
     static String formatChoice(JsonNode holder, String name, ReadingContext context) {
         Choice choice = Choice.of(holder, name);
         return choice.exists()
-                ? firstOf(formatValue(choice.type(), choice.value(), context), text(choice.value()))
+                ? firstOf(formatValue(choice.type(), choice.value(), context), displayText(choice.value()))
                 : formatAbsentReason(Choice.of(holder, "_" + name).value());
     }
 
@@ -280,7 +282,7 @@ final class DataTypeFormatter {
             case "Address" -> formatAddress(value);
             case "Age", "Duration" -> formatDuration(value);
             case "Annotation" -> text(value, "text");
-            case "Attachment" -> join(", ", text(value, "title"), text(value, "contentType"));
+            case "Attachment" -> join(", ", displayText(value, "title"), displayText(value, "contentType"));
             case "Base64Binary" ->
                 String.format(
                         Locale.US,

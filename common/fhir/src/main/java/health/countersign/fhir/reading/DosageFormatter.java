@@ -8,6 +8,7 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatQuantity;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRatio;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatUnit;
+import static health.countersign.fhir.reading.FhirJson.displayText;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.isTrue;
@@ -83,11 +84,11 @@ final class DosageFormatter {
         return join(
                 " — ",
                 distinct(
-                        text(dosage),
-                        text(dosage, "text"),
+                        displayText(dosage),
+                        displayText(dosage, "text"),
                         structured,
                         formatConcepts(dosage.path("additionalInstruction")),
-                        text(dosage, "patientInstruction")));
+                        displayText(dosage, "patientInstruction")));
     }
 
     private static String formatAmount(JsonNode amount, boolean showType) {

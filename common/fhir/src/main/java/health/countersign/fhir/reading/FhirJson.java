@@ -64,6 +64,11 @@ public final class FhirJson {
         return found.asText("");
     }
 
+    /** Returns a primitive value as text that can be joined with other text, whatever its writing direction. */
+    public static String displayText(JsonNode node, String... path) {
+        return BidiText.isolate(text(node, path));
+    }
+
     /** Returns a copy whose numbers have no trailing zeros. A dose of 5.0 mg is easily misread as 50 mg. */
     static JsonNode withoutTrailingZeros(JsonNode node) {
         if (node.isObject()) {

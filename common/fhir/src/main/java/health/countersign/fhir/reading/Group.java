@@ -2,9 +2,9 @@ package health.countersign.fhir.reading;
 
 /** The list in which an entry appears. */
 public enum Group {
-    /** A medication, problem or allergy that applies today. */
+    /** A medication, problem or allergy that applies today, or an implant that the patient has. */
     CURRENT,
-    /** A medication that is paused, planned or of unknown status, or a booked visit whose date has passed. */
+    /** A medication that is paused, planned or in doubt, or a booked visit whose date has passed. */
     UNCERTAIN,
     /** A medication, problem or allergy that has ended or was ruled out, or a visit that took place. */
     PAST,

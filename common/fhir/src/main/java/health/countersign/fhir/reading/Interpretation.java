@@ -4,12 +4,8 @@ import static health.countersign.fhir.reading.Codings.HL7;
 import static health.countersign.fhir.reading.Codings.SNOMED;
 import static health.countersign.fhir.reading.Codings.codesIn;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
-import static health.countersign.fhir.reading.DataTypeFormatter.formatUnit;
-import static health.countersign.fhir.reading.DataTypeFormatter.haveSameUnit;
-import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.many;
-import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.concat;
 import static health.countersign.fhir.reading.Texts.distinct;
 import static health.countersign.fhir.reading.Texts.enclosed;
@@ -75,19 +71,35 @@ record Interpretation(String description, Severity severity) {
             Map.entry("h", "H"),
             Map.entry("l", "L"));
 
-    /** Interprets an Observation together with its components. */
+    /** The assessment of one value. A number without a flag or a comparable range is unassessed. */
+    private record Part(String description, Severity severity, boolean isUnassessed) {}
+
+    /**
+     * Interprets an Observation together with its components. The result is marked once if nothing in it is flagged and
+     * a number could not be assessed.
+     */
     static Interpretation of(JsonNode observation, JsonNode patient) {
         // The ranges of a fetus or a donor do not depend on the patient's sex.
         JsonNode subject = has(observation, "focus") ? MissingNode.getInstance() : patient;
-        Interpretation own = ofValue(observation, subject);
-        List<String> descriptions = new ArrayList<>(List.of(own.description));
-        Set<Severity> severities = EnumSet.of(own.severity);
+        Part own = ofValue(observation, subject);
+        List<String> descriptions = new ArrayList<>(List.of(own.description()));
+        Set<Severity> severities = EnumSet.of(own.severity());
+        boolean isUnassessed = own.isUnassessed();
         for (JsonNode component : many(observation, "component")) {
-            Interpretation part = ofValue(component, subject);
-            descriptions.add(prefixed(enclosed("", formatConcept(component.path("code")), ": "), part.description));
-            severities.add(part.severity);
+            Part part = ofValue(component, subject);
+            descriptions.add(prefixed(enclosed("", formatConcept(component.path("code")), ": "), part.description()));
+            severities.add(part.severity());
+            isUnassessed |= part.isUnassessed();
         }
-        return new Interpretation(join("; ", descriptions), Collections.min(severities));
+        Severity severity = Collections.min(severities);
+        String description = join("; ", descriptions);
+        boolean isMarked = isUnassessed
+                && severity == Severity.NONE
+                && own.description().isEmpty()
+                && ObservationReader.needsAssessment(observation);
+        return new Interpretation(
+                description + when(isMarked, description.isEmpty() ? "not assessed" : "; other values not assessed"),
+                severity);
     }
 
     /** Returns the HL7 codes of a flag, or else the equivalents of its SNOMED CT codes or of its wording. */
@@ -103,7 +115,7 @@ record Interpretation(String description, Severity severity) {
                 concat(texts(codesIn(concept, SNOMED), code -> SNOMED_FLAGS.getOrDefault(code, "")), List.of(worded)));
     }
 
-    private static Interpretation ofValue(JsonNode result, JsonNode subject) {
+    private static Part ofValue(JsonNode result, JsonNode subject) {
         List<String> codes = new ArrayList<>();
         List<String> descriptions = new ArrayList<>();
         for (JsonNode concept : many(result, "interpretation")) {
@@ -113,55 +125,29 @@ record Interpretation(String description, Severity severity) {
             descriptions.addAll(known.isEmpty() ? List.of(formatConcept(concept)) : known);
         }
         Severity severity = Severity.NONE;
+        RangePosition position = RangePosition.NOT_COMPARED;
         if (codes.stream().anyMatch(CRITICAL::contains)) {
             severity = Severity.CRITICAL;
         } else if (codes.stream().anyMatch(ABNORMAL::contains)) {
             severity = Severity.ABNORMAL;
         } else if (codes.stream().noneMatch(NORMAL::contains)) {
-            String verdict = compareWithRanges(result, subject);
-            descriptions.add(verdict);
-            severity = verdict.isEmpty() ? Severity.NONE : Severity.ABNORMAL;
+            position = RangePosition.of(result, applicableRanges(result, subject));
+            descriptions.add(position.flag());
+            severity = position.flag().isEmpty() ? Severity.NONE : Severity.ABNORMAL;
         }
-        return new Interpretation(join(", ", distinct(descriptions)), severity);
+        String description = join(", ", distinct(descriptions));
+        return new Part(description, severity, position == RangePosition.UNKNOWN && description.isEmpty());
     }
 
-    /** With several ranges, the value is flagged only if all of them agree. */
-    private static String compareWithRanges(JsonNode result, JsonNode subject) {
-        JsonNode value = firstPresent(result, "valueQuantity/value", "valueInteger");
-        List<String> verdicts = many(result, "referenceRange").stream()
-                .filter(range -> value.isNumber()
-                        && (has(range, "low") || has(range, "high"))
-                        && RangePopulation.canApply(range, result, subject)
-                        && !listsAbnormalValues(range))
-                .map(range -> compare(value.doubleValue(), result.path("valueQuantity"), range))
-                .distinct()
+    private static List<JsonNode> applicableRanges(JsonNode result, JsonNode subject) {
+        return many(result, "referenceRange").stream()
+                .filter(range -> RangePopulation.canApply(range, result, subject) && !listsAbnormalValues(range))
                 .toList();
-        return verdicts.size() == 1 ? verdicts.get(0) : "";
     }
 
     /** C-CDA documents also list the ranges of abnormal values, with their interpretation as the type. */
     private static boolean listsAbnormalValues(JsonNode range) {
         return codesIn(range.path("type"), SYSTEMS).stream()
                 .anyMatch(code -> CRITICAL.contains(code) || ABNORMAL.contains(code));
-    }
-
-    /** A value such as "less than 5" lies outside a range only if every value that it stands for does. */
-    private static String compare(double value, JsonNode quantity, JsonNode range) {
-        String comparator = text(quantity, "comparator");
-        double low = comparableLimit(range.path("low"), quantity);
-        double high = comparableLimit(range.path("high"), quantity);
-        if (!comparator.startsWith("<") && (value > high || (value == high && comparator.equals(">")))) {
-            return "above range";
-        }
-        return when(
-                !comparator.startsWith(">") && (value < low || (value == low && comparator.equals("<"))),
-                "below range");
-    }
-
-    /** Returns NaN for a limit that is absent or in another unit. */
-    private static double comparableLimit(JsonNode limit, JsonNode quantity) {
-        boolean isComparable =
-                limit.path("value").isNumber() && (formatUnit(limit).isEmpty() || haveSameUnit(limit, quantity));
-        return isComparable ? limit.path("value").doubleValue() : Double.NaN;
     }
 }

@@ -4,10 +4,10 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatQuantity;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRatio;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatReference;
+import static health.countersign.fhir.reading.FhirJson.displayText;
 import static health.countersign.fhir.reading.FhirJson.first;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.many;
-import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.enclosed;
 import static health.countersign.fhir.reading.Texts.firstOf;
 import static health.countersign.fhir.reading.Texts.join;
@@ -29,7 +29,7 @@ final class MedicationTitleReader {
 
     /** Names the Medication that a resource refers to. Returns an empty string if it refers to none. */
     static String referencedTitle(JsonNode resource, ReadingContext context) {
-        String display = text(resource, "medicationReference", "display");
+        String display = displayText(resource, "medicationReference", "display");
         JsonNode medication = referencedBy(resource, context);
         String name = title(medication, resource, context);
         return TitleReader.isBareCode(medication.path("code")) ? join(", ", display, name) : firstOf(name, display);

@@ -11,7 +11,9 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatQuantity;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatReference;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatUnit;
 import static health.countersign.fhir.reading.DataTypeFormatter.haveSameUnit;
+import static health.countersign.fhir.reading.FhirJson.displayText;
 import static health.countersign.fhir.reading.FhirJson.first;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.many;
@@ -41,6 +43,18 @@ final class ObservationReader {
     /** A result with such a focus, such as the stage of a tumor, is still about the patient. */
     private static final Set<String> OWN_FOCUS_TYPES = Set.of(
             "Condition", "Procedure", "Observation", "MedicationRequest", "MedicationStatement", "AllergyIntolerance");
+
+    /** Scores and answers have no normal range. */
+    private static final Set<String> CATEGORIES_WITHOUT_RANGE = Set.of("survey", "social-history", "activity");
+
+    /** The LOINC codes of body size, growth percentiles and pain scores. */
+    private static final Set<String> CODES_WITHOUT_RANGE = Set.of(
+            "8302-2", "8306-3", "29463-7", "3141-9", "39156-5", "9843-4", "8287-5", "59576-9", "77606-2", "8289-1",
+            "72514-3", "38208-5");
+
+    /** Outside the laboratory, these units measure the size of the body. */
+    private static final Set<String> SIZE_UNITS =
+            Set.of("kg", "g", "lb", "lbs", "oz", "m", "cm", "in", "ft", "m²", "kg/m²");
 
     private ObservationReader() {}
 
@@ -74,6 +88,15 @@ final class ObservationReader {
             return OWN_FOCUS_TYPES.contains(type)
                     || (!address.isEmpty() && address.equals(text(observation, "subject", "reference")));
         });
+    }
+
+    /** Returns whether a reader could take a value without a flag for a normal one. */
+    static boolean needsAssessment(JsonNode observation) {
+        List<String> categories = codesIn(observation.path("category"), HL7 + "observation-category", "");
+        return categories.contains("laboratory")
+                || !(SIZE_UNITS.contains(formatUnit(observation.path("valueQuantity")))
+                        || codesIn(observation.path("code"), LOINC).stream().anyMatch(CODES_WITHOUT_RANGE::contains)
+                        || categories.stream().anyMatch(CATEGORIES_WITHOUT_RANGE::contains));
     }
 
     private static Group categoryOf(JsonNode observation) {
@@ -160,6 +183,7 @@ final class ObservationReader {
                 formatConcept(range.path("type")),
                 formatConcepts(range.path("appliesTo")),
                 prefixed("age ", formatRange(range.path("age"), DataTypeFormatter::formatDuration)));
-        return join(" ", join(", ", distinct(formatRange(range), text(range, "text"))), enclosed("(", labels, ")"));
+        return join(
+                " ", join(", ", distinct(formatRange(range), displayText(range, "text"))), enclosed("(", labels, ")"));
     }
 }

@@ -5,11 +5,10 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatContactPoint;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatName;
 import static health.countersign.fhir.reading.FhirDate.formatDate;
-import static health.countersign.fhir.reading.FhirJson.has;
+import static health.countersign.fhir.reading.FhirJson.displayText;
 import static health.countersign.fhir.reading.FhirJson.isTrue;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.Texts.concat;
 import static health.countersign.fhir.reading.Texts.enclosed;
 import static health.countersign.fhir.reading.Texts.firstOf;
 import static health.countersign.fhir.reading.Texts.join;
@@ -31,21 +30,9 @@ public record PatientFacts(JsonNode patient, ReadingContext context) {
     private static final int MONTHS_COUNTED_IN_DAYS = 2;
     private static final int MONTHS_COUNTED_IN_MONTHS = 24;
 
-    /** Returns the official name, or else another current name, or else a former name. */
+    /** Returns the {@link PreferredName}. */
     public String name() {
-        return nameOf(patient);
-    }
-
-    /** Returns the {@link #name} of a Patient, which does not depend on a context. */
-    public static String nameOf(JsonNode patient) {
-        List<JsonNode> names = many(patient, "name");
-        List<JsonNode> current = names.stream()
-                .filter(name -> !FORMER_USES.contains(text(name, "use")) && !has(name, "period", "end"))
-                .toList();
-        List<JsonNode> official = current.stream()
-                .filter(name -> text(name, "use").equals("official"))
-                .toList();
-        return firstOf(texts(concat(official, concat(current, names)), DataTypeFormatter::formatName));
+        return PreferredName.format(patient, context);
     }
 
     public String birthDate() {
@@ -128,7 +115,9 @@ public record PatientFacts(JsonNode patient, ReadingContext context) {
                         !isFormer(contact),
                         join(
                                 ", ",
-                                firstOf(formatName(contact.path("name")), text(contact, "organization", "display")),
+                                firstOf(
+                                        formatName(contact.path("name")),
+                                        displayText(contact, "organization", "display")),
                                 formatConcepts(contact.path("relationship")),
                                 join(", ", telecomOf(contact)))));
     }

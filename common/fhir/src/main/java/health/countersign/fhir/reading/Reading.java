@@ -1,8 +1,10 @@
 package health.countersign.fhir.reading;
 
+import static health.countersign.fhir.reading.BidiText.isolateRest;
 import static health.countersign.fhir.reading.Texts.concat;
 import static health.countersign.fhir.reading.Texts.distinct;
 import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.texts;
 
 import java.util.List;
 
@@ -14,11 +16,12 @@ import java.util.List;
  */
 public record Reading(
         String title, Group group, Severity severity, List<String> labels, List<String> details, List<String> notes) {
-    /** Drops empty and repeated labels, details and notes. */
+    /** Drops empty and repeated labels, details and notes, and isolates right-to-left text. */
     public Reading {
-        labels = distinct(labels);
-        details = distinct(details);
-        notes = distinct(notes);
+        title = isolateRest(title);
+        labels = texts(distinct(labels), BidiText::isolateRest);
+        details = texts(distinct(details), BidiText::isolateRest);
+        notes = texts(distinct(notes), BidiText::isolateRest);
     }
 
     /** Returns the labels and the details as one line. */

@@ -41,19 +41,20 @@ public final class ResourceReader {
                     case "Claim" -> BillingReader.readClaim(resource);
                     case "ClaimResponse", "ExplanationOfBenefit" -> BillingReader.readResponse(resource);
                     case "Condition" -> ConditionReader.read(resource, context);
+                    case "Device", "DeviceUseStatement" -> DeviceReader.read(resource, context);
                     case "MedicationRequest", "MedicationStatement" -> MedicationReader.read(resource, context);
                     case "Observation" -> ObservationReader.read(resource, context);
                     case "Patient" -> readPatient(new PatientFacts(resource, context));
                     case "PaymentNotice", "PaymentReconciliation" -> BillingReader.readPayment(resource);
                     default -> readOther(resource, context);
                 };
+        List<String> doubts =
+                concat(Uncertainty.statedDoubts(resource), List.of(PregnancyStatus.doubt(resource, context)));
         return new Reading(
                 TitleReader.title(resource, context),
                 findings.group(),
                 findings.severity(),
-                concat(
-                        concat(StatusReader.qualifiers(resource), Uncertainty.statedDoubts(resource)),
-                        findings.labels()),
+                concat(concat(StatusReader.qualifiers(resource), doubts), findings.labels()),
                 concat(findings.details(), NarrativeReader.readUncoded(resource)),
                 texts(many(resource, "note"), note -> text(note, "text")));
     }

@@ -7,6 +7,7 @@ import static health.countersign.fhir.reading.DataTypeFormatter.formatDuration;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatNumber;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatPeriod;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatRange;
+import static health.countersign.fhir.reading.FhirJson.displayText;
 import static health.countersign.fhir.reading.FhirJson.has;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
@@ -128,7 +129,7 @@ final class TimingFormatter {
 
     private static String formatAbbreviation(JsonNode concept) {
         return firstOf(
-                text(concept, "text"),
+                displayText(concept, "text"),
                 Terms.ABBREVIATIONS.find(firstOf(codesIn(concept, HL7 + "v3-GTSAbbreviation"))),
                 formatConcept(concept));
     }

@@ -1,10 +1,11 @@
 package health.countersign.fhir.reading;
 
+import static health.countersign.fhir.reading.BidiText.isolateRest;
 import static health.countersign.fhir.reading.Codings.HL7;
 import static health.countersign.fhir.reading.Codings.codesIn;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
 import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
-import static health.countersign.fhir.reading.DataTypeFormatter.formatName;
+import static health.countersign.fhir.reading.FhirJson.displayText;
 import static health.countersign.fhir.reading.FhirJson.first;
 import static health.countersign.fhir.reading.FhirJson.firstPresent;
 import static health.countersign.fhir.reading.FhirJson.flatten;
@@ -62,7 +63,7 @@ final class TitleReader {
                         ? MedicationTitleReader.title(resource, resource, context)
                         : conceptTitle(concept, resource),
                 MedicationTitleReader.referencedTitle(resource, context),
-                fallbackTitle(resource),
+                fallbackTitle(resource, context),
                 text(resource, "title"),
                 text(resource, "name"),
                 readableConcepts(resource.path("type")),
@@ -74,10 +75,10 @@ final class TitleReader {
      * Names the target of a reference. An unresolved address says nothing to a clinician, and gives an empty string.
      */
     static String referenceTitle(JsonNode reference, JsonNode resource, ReadingContext context) {
-        String display = text(reference, "display");
+        String display = displayText(reference, "display");
         return display.isEmpty()
                 ? resolve(reference, resource, context)
-                        .map(target -> title(target, context))
+                        .map(target -> isolateRest(title(target, context)))
                         .orElse("")
                 : display;
     }
@@ -108,14 +109,16 @@ final class TitleReader {
                         .anyMatch(coding -> text(coding, "code").equals(name) && !has(coding, "display"));
     }
 
-    private static String fallbackTitle(JsonNode resource) {
+    private static String fallbackTitle(JsonNode resource, ReadingContext context) {
         return switch (text(resource, "resourceType")) {
             case "AllergyIntolerance" -> AllergyReader.allergenWithoutCode(resource);
             case "Appointment" ->
                 firstOf(text(resource, "description"), readableConcepts(resource.path("serviceType")));
             case "Consent" -> firstOf(readableConcepts(resource.path("category")), directiveTitle(resource));
-            case "Coverage" -> join(", ", distinct(texts(many(resource, "payor"), payor -> text(payor, "display"))));
+            case "Coverage" ->
+                join(", ", distinct(texts(many(resource, "payor"), payor -> displayText(payor, "display"))));
             case "Device" -> text(first(many(resource, "deviceName").stream()), "name");
+            case "DeviceUseStatement" -> DeviceReader.statementTitle(resource, context);
             case "Encounter" ->
                 firstOf(
                         readableConcepts(resource.path("type")),
@@ -129,8 +132,7 @@ final class TitleReader {
             case "Goal" -> formatConcept(resource.path("description"));
             case "MedicationAdministration", "MedicationDispense", "MedicationRequest", "MedicationStatement" ->
                 "Medication name not available";
-            case "Patient" -> PatientFacts.nameOf(resource);
-            case "Practitioner", "RelatedPerson" -> formatName(first(many(resource, "name").stream()));
+            case "Patient", "Practitioner", "RelatedPerson" -> PreferredName.format(resource, context);
             default -> "";
         };
     }

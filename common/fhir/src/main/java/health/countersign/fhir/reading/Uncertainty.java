@@ -1,6 +1,7 @@
 package health.countersign.fhir.reading;
 
 import static health.countersign.fhir.reading.FhirDate.formatDate;
+import static health.countersign.fhir.reading.FhirJson.displayText;
 import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.firstOf;
@@ -21,7 +22,7 @@ final class Uncertainty {
     static List<String> statedDoubts(JsonNode resource) {
         return many(resource, "extension").stream()
                 .filter(each -> text(each, "url").equals(EXTENSION))
-                .map(each -> label(firstOf(text(each, "valueString"), "no reason given")))
+                .map(each -> label(firstOf(displayText(each, "valueString"), "no reason given")))
                 .toList();
     }
 

@@ -57,6 +57,30 @@ class ResourceReaderTest {
         });
     }
 
+    @TestFactory
+    Stream<DynamicTest> findsPregnanciesAsTheTableExpects() {
+        return examples("pregnancies", example -> {
+            List<JsonNode> resources = example.path("resources").valueStream().toList();
+            assertThat(resources.stream()
+                            .filter(new PregnancyStatus(resources, CONTEXT)::isCurrent)
+                            .map(each -> each.path("id")))
+                    .containsExactlyElementsOf(example.path("expected"));
+        });
+    }
+
+    @Test
+    void rightToLeftTextAndDirectionalControlsNeverLeaveTheirIsolate() throws IOException {
+        JsonNode replacement = JSON.readTree("\"\\u2069\\u05d0 1\\u202e\\u2067\"");
+        for (JsonNode example : TABLE.path("readings")) {
+            withReplacedElement(example.path("resource"), replacement)
+                    .forEach(resource -> assertThat(ResourceReader.read(resource, contextOf(example))
+                                    .toString()
+                                    .replaceAll("\\u2068[^\\u202e\\u2066-\\u2069]*\\u2069", ""))
+                            .as("%s", resource)
+                            .doesNotContainPattern("[\\u05d0\\u202e\\u2066-\\u2069]"));
+        }
+    }
+
     @Test
     void computesAgesAsTheTableExpects() {
         assertThat(TABLE.path("ages"))

@@ -9,6 +9,7 @@ import static health.countersign.fhir.reading.Texts.when;
 
 import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.PatientFacts;
+import health.countersign.fhir.reading.PregnancyStatus;
 import health.countersign.fhir.reading.ResourceReader;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -59,7 +60,10 @@ record BannerFormatter(PatientChart chart, TwoColumnLayout layout, SectionWriter
 
     /** A status that is observed repeatedly is shown once, with its newest value and any earlier values that differ. */
     private void writeAlerts() {
-        List<ChartEntry> all = withPending(chart::isAlert);
+        PregnancyStatus pregnancy = new PregnancyStatus(
+                chart.entries().stream().map(ChartEntry::resource).toList(), chart.context());
+        List<ChartEntry> all =
+                concat(withPending(entry -> chart.isAlert(entry) || pregnancy.isCurrent(entry.resource())), implants());
         Set<String> observed = new HashSet<>();
         List<ChartEntry> alerts = all.stream()
                 .filter(entry -> !isCommittedObservation(entry) || observed.add(entry.title()))
@@ -67,6 +71,16 @@ record BannerFormatter(PatientChart chart, TwoColumnLayout layout, SectionWriter
         if (!alerts.isEmpty()) {
             sections.write("ALERTS", alerts, entry -> concat(sections.describe(entry), differingValues(entry, all)));
         }
+    }
+
+    /** Returns the implants. A Device is left out if a statement about its use is shown, which says more. */
+    private List<ChartEntry> implants() {
+        List<ChartEntry> all = withPending(entry -> entry.type().startsWith("Device") && entry.isIn(Group.CURRENT));
+        Set<String> stated = all.stream()
+                .map(entry -> entry.card() + " "
+                        + text(entry.resource(), "device", "reference").replace("urn:uuid:", "Device/"))
+                .collect(Collectors.toSet());
+        return all.stream().filter(entry -> !stated.contains(entry.key())).toList();
     }
 
     private static List<String> differingValues(ChartEntry newest, List<ChartEntry> alerts) {

@@ -10,8 +10,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.PatientFacts;
+import health.countersign.fhir.reading.ReadingContext;
+import health.countersign.platform.operations.WallClock;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +56,11 @@ public final class PatientLookup {
                             card,
                             join(
                                     ", ",
-                                    PatientFacts.nameOf(patient),
+                                    new PatientFacts(
+                                                    patient,
+                                                    ReadingContext.of(
+                                                            WallClock.system().withZone(ZoneOffset.UTC)))
+                                            .name(),
                                     prefixed("born ", ClinicalTime.formatDay(text(patient, "birthDate")))))));
             throw CommandFailure.no(people.toString());
         }

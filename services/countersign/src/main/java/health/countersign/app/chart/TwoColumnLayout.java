@@ -1,5 +1,6 @@
 package health.countersign.app.chart;
 
+import health.countersign.fhir.reading.BidiText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -52,17 +53,35 @@ public final class TwoColumnLayout {
         List<String> texts = wrap(value, width - leftWidth);
         for (int i = 0; i < Math.max(names.size(), texts.size()); i++) {
             String row = INDENT + (i < names.size() ? names.get(i) : "");
-            lines.add((row + " ".repeat(Math.max(1, leftWidth - row.length())) + (i < texts.size() ? texts.get(i) : ""))
+            lines.add((row
+                            + " ".repeat(Math.max(1, leftWidth - visibleLength(row)))
+                            + (i < texts.size() ? texts.get(i) : ""))
                     .stripTrailing());
         }
     }
 
+    private static int visibleLength(String text) {
+        return text.replace(BidiText.START, "").replace(BidiText.END, "").length();
+    }
+
     private static List<String> wrap(String text, int width) {
-        String spaced = WHITESPACE.matcher(text).replaceAll(" ");
-        return Pattern.compile("\\S.{0," + (width - 1) + "}(?= |$)|\\S{" + width + "}")
+        String spaced = BidiText.isolateRest(WHITESPACE.matcher(text).replaceAll(" "));
+        return continueIsolates(Pattern.compile("\\S.{0," + (width - 1) + "}(?= |$)|\\S{" + width + "}")
                 .matcher(NON_BREAKING.matcher(spaced.strip()).replaceAll("\u00a0"))
                 .results()
                 .map(line -> line.group().replace('\u00a0', ' '))
-                .toList();
+                .toList());
+    }
+
+    /** Ends an isolate of right-to-left text at each line break, so that it cannot take in the other column. */
+    private static List<String> continueIsolates(List<String> wrapped) {
+        List<String> balanced = new ArrayList<>();
+        boolean isOpen = false;
+        for (String part : wrapped) {
+            String line = isOpen ? BidiText.START + part : part;
+            isOpen = line.lastIndexOf(BidiText.START) > line.lastIndexOf(BidiText.END);
+            balanced.add(isOpen ? line + BidiText.END : line);
+        }
+        return balanced;
     }
 }

@@ -7,8 +7,9 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The program's output to the user: lines of text, and progress bars if a terminal is attached. */
 public final class Console {
-    private static final Pattern CONTROL_CHARACTERS =
-            Pattern.compile("[\\p{Cntrl}\\x80-\\x9f\\u2028-\\u202e\\u2066-\\u2069&&[^\\r\\n\\t]]|\\r(?!\\n)");
+    private static final String CONTROLS = "\\p{Cntrl}\\x80-\\x9f\\u2028-\\u202e\\u2066-\\u2069";
+    private static final Pattern ISOLATE_OR_CONTROL =
+            Pattern.compile("(\\u2068[^" + CONTROLS + "]*\\u2069)|[" + CONTROLS + "&&[^\\r\\n\\t]]|\\r(?!\\n)");
 
     private static final String ERASE_LINE = "\r\033[K";
 
@@ -31,12 +32,15 @@ public final class Console {
 
     /**
      * Escapes untrusted text so that it cannot control the terminal. Two kinds of characters are escaped as in JSON:
-     * control characters (except line breaks and tabs), and characters that change the writing direction.
+     * control characters (except line breaks and tabs), and characters that change the writing direction. A closed
+     * isolate of plain text is kept, because it cannot affect the text around it.
      */
     static String sanitize(String text) {
-        return CONTROL_CHARACTERS
+        return ISOLATE_OR_CONTROL
                 .matcher(text)
-                .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
+                .replaceAll(found -> found.group(1) != null
+                        ? "$1"
+                        : "\\\\u%04x".formatted((int) found.group().charAt(0)));
     }
 
     /** Prints one line of the result to standard output. */

@@ -50,7 +50,7 @@ class CardCasesTest {
                             + "…ABNORMAL · 8.2 index · positive"),
             Map.entry(
                     "07-creatinine-trend",
-                    "1.9 mg/dL · above range · Dec 21, 2026…354 µmol/L · Dec 20, 2026"
+                    "1.9 mg/dL · above range · Dec 21, 2026…354 µmol/L · not assessed · Dec 20, 2026"
                             + "…1.0 mg/dL · Dec 18, 2026…0.9 mg/dL · May 1, 2022…0.8 mg/dL · Mar 1, 2019"),
             Map.entry(
                     "08-onset",

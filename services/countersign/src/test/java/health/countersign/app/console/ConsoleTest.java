@@ -2,6 +2,7 @@ package health.countersign.app.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.fhir.reading.BidiText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,14 @@ class ConsoleTest {
         console.clearStatus();
 
         assertThat(output.toString()).isEqualToIgnoringNewLines("\r\033[Kone\r\033[Ktwo\r\033[Kresult");
+    }
+
+    @Test
+    void keepsOnlyClosedIsolatesOfPlainText() {
+        String closed = BidiText.START + "$1" + BidiText.END;
+
+        assertThat(Console.sanitize(closed + BidiText.END + BidiText.START + "\u001b" + BidiText.END))
+                .isEqualTo(closed + "\\u2069\\u2068\\u001b\\u2069");
     }
 
     @Test

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.identity.IdentityDecision;
 import health.countersign.fhir.identity.PatientIdentityComparator;
+import health.countersign.fhir.reading.PreferredName;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.x12.syntax.Segment;
+import health.countersign.platform.operations.WallClock;
 import java.time.LocalDate;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,12 +24,13 @@ public record X12Patient(Segment name, Segment demographics) {
     private static final int MAX_GIVEN_NAME = 35;
     private static final Map<String, String> SEXES = Map.of("F", "female", "M", "male");
 
-    /** Returns a copy of an NM1 segment with the current name of a FHIR person, if the resource has a family name. */
+    /** Returns a copy of an NM1 segment with the preferred name of a FHIR person, if it has a family name. */
     public static Segment withNameOf(JsonNode person, Segment nm1) {
-        return person.path("name")
+        List<JsonNode> names = person.path("name")
                 .valueStream()
                 .filter(name -> name.has("family"))
-                .min(Comparator.comparing(name -> name.path("use").asText().matches("old|maiden|nickname")))
+                .toList();
+        return PreferredName.among(names, WallClock.system().instant())
                 .map(name -> nm1.with(2, "1")
                         .with(3, ElementParser.shorten(name.path("family").asText(), MAX_FAMILY_NAME))
                         .with(4, ElementParser.shorten(name.at("/given/0").asText(), MAX_GIVEN_NAME)))
