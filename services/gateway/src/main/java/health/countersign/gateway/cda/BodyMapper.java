@@ -2,15 +2,21 @@ package health.countersign.gateway.cda;
 
 import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.write.ListedEntryStatus;
 import health.countersign.gateway.write.ResourceUpdate;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the entries in all sections of a document, maps them, and accounts for those that it leaves out. */
@@ -31,7 +37,15 @@ final class BodyMapper {
     /** The mapped resources, grouped by the organizer that contains them. Any other entry is a group of its own. */
     private final Map<CdaElement, List<ObjectNode>> groups = new LinkedHashMap<>();
 
+    private final AttentionCollector attention;
+    private final Map<CdaElement, ClinicalStatement> statements = new HashMap<>();
+    private final Map<List<JsonNode>, ObjectNode> devices = new HashMap<>();
+    private final Set<String> narrativeTypes = new HashSet<>();
+
     private int entries;
+
+    /** The number of entries that were mapped, or were understood as negated, planned or about another person. */
+    private int understood;
 
     /**
      * An entry that remains only in the original document.
@@ -46,6 +60,7 @@ final class BodyMapper {
     BodyMapper(CdaTypeMapper types, CdaElement document, UnmappedElementFinder unmapped) {
         this.unmapped = unmapped;
         this.types = types;
+        this.attention = new AttentionCollector(types);
         Stream.of(EntryKind.values()).forEach(kind -> mapped.put(kind.wire(), 0));
         document.all("component").forEach(this::visit);
     }
@@ -61,6 +76,21 @@ final class BodyMapper {
 
     List<LeftOutEntry> leftOut() {
         return leftOut;
+    }
+
+    /** Returns the resource types of the sections that list their facts only in their narrative. */
+    Set<String> narrativeTypes() {
+        return narrativeTypes;
+    }
+
+    /** Returns the warnings that need a person. Call it once, after the unmapped elements were found. */
+    List<MessageWarning> attention() {
+        unmapped.found()
+                .forEach(element -> element.ancestors()
+                        .flatMap(outer -> Stream.ofNullable(statements.get(outer)))
+                        .findFirst()
+                        .ifPresent(statement -> attention.addUnmapped(statement, element)));
+        return attention.warnings();
     }
 
     Stream<ObjectNode> resources() {
@@ -114,7 +144,8 @@ final class BodyMapper {
             sections.add(element);
         }
         int before = entries;
-        int groupsBefore = groups.size();
+        int mappedBefore = statements.size();
+        int understoodBefore = understood;
         EntryKind.of(element).ifPresent(kind -> map(new ClinicalStatement(kind, element)));
         element.children().forEach(this::visit);
         boolean member =
@@ -128,8 +159,33 @@ final class BodyMapper {
                     identifiers(element),
                     List.of()));
             unmapped.addLeftOut(element);
-        } else if (groups.size() == groupsBefore && element.name().equals("entry")) {
+            attention.addUnknown(element);
+        } else if (statements.size() == mappedBefore && element.name().equals("entry")) {
             unmapped.addResource(element, "the wrappers of left-out entries", object());
+        } else if (understood == understoodBefore && element.name().equals("section")) {
+            mapNarrative(element);
+        }
+    }
+
+    private void mapNarrative(CdaElement section) {
+        SectionNarrative narrative = types.narrative().of(section);
+        if (narrative.content().isEmpty() || ClinicalStatement.isAboutAnotherPerson(section)) {
+            return;
+        }
+        Optional<EntryKind> kind = EntryKind.listedBy(section);
+        Optional<ObjectNode> resource = kind.flatMap(listed -> new NarrativeSectionMapper(types).map(listed, section))
+                .map(entry -> complete(entry, section))
+                .filter(BodyMapper::isStorable);
+        if (resource.isPresent()) {
+            understood++;
+            groups.put(section, List.of(resource.get()));
+            attention.addDoubt(kind.orElseThrow(), resource.get());
+        } else if (!narrative.statesOnlyAbsence()) {
+            kind.ifPresent(listed -> attention.addNarrative(listed, section));
+        }
+        if (!narrative.statesOnlyAbsence()) {
+            kind.ifPresent(listed -> narrativeTypes.addAll(listed.resourceTypes()));
+            types.warn(section, "The section has no entries that could be mapped, only narrative.");
         }
     }
 
@@ -139,23 +195,62 @@ final class BodyMapper {
         MappingOutcome outcome =
                 statement.obstacle().map(MappingOutcome::notAFact).orElseGet(() -> convert(statement));
         if (outcome instanceof MappingOutcome.Mapped converted
-                && !isStorable(complete(converted.resource(), element))) {
+                && !converted.resources().stream().allMatch(resource -> isStorable(complete(resource, element)))) {
             outcome = MappingOutcome.unreadable("The entry is too large, or has a value that FHIR does not allow.");
         }
         if (outcome instanceof MappingOutcome.Mapped result) {
+            understood++;
             mapped.merge(statement.kind().wire(), 1, Integer::sum);
-            CdaElement owner = statement.wrapper().name().equals("organizer") ? statement.wrapper() : element;
-            groups.computeIfAbsent(owner, key -> new ArrayList<>()).add(result.resource());
-            unmapped.addResource(element, statement.kind().wire() + " entries", result.resource());
-            addToEnclosingEntry(element, statement.kind(), result.resource());
+            statements.put(element, statement);
+            result.resources().forEach(resource -> add(statement, resource));
         } else if (outcome instanceof MappingOutcome.LeftOut omitted) {
-            unmapped.addLeftOut(element);
-            leftOut.add(new LeftOutEntry(
-                    statement.kind().wire(),
-                    element.location(),
-                    omitted.reason(),
-                    omitted.unreadable() ? CdaTypeMapper.identifiers(element) : List.of(),
-                    omitted.unreadable() ? statement.kind().resourceTypes() : List.of()));
+            leaveOut(statement, omitted);
+        }
+    }
+
+    private void add(ClinicalStatement statement, ObjectNode resource) {
+        CdaElement element = statement.element();
+        CdaElement owner = statement.wrapper().name().equals("organizer") ? statement.wrapper() : element;
+        if (!isRepeatedDevice(resource)) {
+            groups.computeIfAbsent(owner, key -> new ArrayList<>()).add(resource);
+        }
+        unmapped.addResource(element, statement.kind().wire() + " entries", resource);
+        addToEnclosingEntry(element, statement.kind(), resource);
+        attention.addDoubt(statement.kind(), resource);
+    }
+
+    /** An implant is often in the sections for both procedures and equipment, and only one of them codes its type. */
+    private boolean isRepeatedDevice(ObjectNode resource) {
+        if (!resource.has("udiCarrier")) {
+            return false;
+        }
+        ObjectNode first = devices.putIfAbsent(
+                List.of(resource.path("udiCarrier"), resource.path("status"), resource.path("meta")), resource);
+        if (first != null
+                && !first.path("type").has("coding")
+                && resource.path("type").has("coding")) {
+            first.set("type", resource.get("type"));
+        }
+        return first != null;
+    }
+
+    private void leaveOut(ClinicalStatement statement, MappingOutcome.LeftOut omitted) {
+        CdaElement element = statement.element();
+        unmapped.addLeftOut(element);
+        leftOut.add(new LeftOutEntry(
+                statement.kind().wire(),
+                element.location(),
+                omitted.reason(),
+                omitted.unreadable() ? CdaTypeMapper.identifiers(element) : List.of(),
+                omitted.unreadable() ? statement.kind().resourceTypes() : List.of()));
+        understood += !omitted.unreadable() || statement.isNegated() ? 1 : 0;
+        boolean onlyHoldsDevice = statement.kind() == EntryKind.PROCEDURE
+                && element.all("participant/participantRole")
+                        .anyMatch(role -> EntryKind.of(role).isPresent());
+        boolean negatedResult =
+                statement.kind() == EntryKind.RESULT && statement.obstacle().isEmpty();
+        if ((omitted.unreadable() && !onlyHoldsDevice) || negatedResult) {
+            attention.addLeftOut(statement, omitted.reason());
         }
     }
 
@@ -183,6 +278,9 @@ final class BodyMapper {
             case VITAL, RESULT -> new ObservationMapper(types).observation(statement);
             case PROCEDURE, PROCEDURE_OBSERVATION, PROCEDURE_ACT -> new CareMapper(types).procedure(statement);
             case ENCOUNTER -> new CareMapper(types).encounter(statement);
+            case DIRECTIVE -> new PatientStatusMapper(types).directive(statement);
+            case PREGNANCY -> new PatientStatusMapper(types).pregnancy(statement);
+            case DEVICE -> new DeviceMapper(types).device(statement);
         };
     }
 

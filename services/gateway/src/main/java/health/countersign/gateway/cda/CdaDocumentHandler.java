@@ -100,17 +100,12 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
                 .leftOut()
                 .forEach(entry -> leftOut.add(
                         object("kind", entry.kind(), "location", entry.location(), "reason", entry.reason())));
-        report.set("warnings", FhirServer.JSON.valueToTree(translation.warnings()));
+        List<String> attention =
+                translation.attention().stream().map(MessageWarning::text).toList();
+        Stream.concat(attention.stream(), translation.warnings().stream()).forEach(report.putArray("warnings")::add);
+        attention.forEach(report.putArray("attention")::add);
         return acknowledged(
-                new ParsedIncomingMessage(
-                        sent,
-                        TYPE,
-                        numbers,
-                        patients,
-                        Optional.empty(),
-                        translation.warningsWithLeftOut().stream()
-                                .map(MessageWarning::routine)
-                                .toList()),
+                new ParsedIncomingMessage(sent, TYPE, numbers, patients, Optional.empty(), translation.allWarnings()),
                 report);
     }
 
@@ -147,7 +142,7 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
     }
 
     private DocumentWriter writer(FhirServer fhir, CdaTranslation translation) {
-        return new DocumentWriter(fhir, translation, organization.value());
+        return new DocumentWriter(vertx, fhir, translation, organization.value());
     }
 
     private CdaTranslation translate(Buffer content) {

@@ -156,7 +156,10 @@ final class CdaElement {
 
     /** Returns whether the element declares the C-CDA entry template with the given last number, in any version. */
     boolean hasTemplate(int number) {
-        String root = "2.16.840.1.113883.10.20.22.4." + number;
+        return hasTemplate("2.16.840.1.113883.10.20.22.4." + number);
+    }
+
+    boolean hasTemplate(String root) {
         return all("templateId").anyMatch(template -> template.attribute("root").equals(root));
     }
 
@@ -183,6 +186,24 @@ final class CdaElement {
     /** Returns the whole text, with a line for each paragraph, list item and table row, and a tab after each cell. */
     String lines() {
         return documentText.substring(start, end);
+    }
+
+    /** Returns the offset at which the element's text begins in the text of the document. */
+    int start() {
+        return start;
+    }
+
+    /** Returns the length of {@link #lines}, without copying the text. */
+    int length() {
+        return end - start;
+    }
+
+    /** Returns the nearest ancestor with a name, or {@link #MISSING}. */
+    CdaElement enclosing(String ancestor) {
+        return ancestors()
+                .filter(outer -> outer.name.equals(ancestor))
+                .findFirst()
+                .orElse(MISSING);
     }
 
     /** Returns the element's XPath. */

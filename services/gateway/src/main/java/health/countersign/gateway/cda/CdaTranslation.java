@@ -3,11 +3,13 @@ package health.countersign.gateway.cda;
 import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.write.ResourceUpdate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +21,10 @@ import java.util.stream.Stream;
  * @param visit the update that writes the encounter of the header
  * @param groups the updates of the entries. The updates of one group must be written together.
  * @param mapped the number of mapped entries of each kind
+ * @param warnings the routine notes
+ * @param attention the warnings that need a person
+ * @param narrativeTypes the resource types of the sections that list their facts only in their narrative
+ * @param custodians the keys under which documents of the same custodian may be stored
  */
 record CdaTranslation(
         ResourceUpdate patient,
@@ -27,7 +33,10 @@ record CdaTranslation(
         List<List<ResourceUpdate>> groups,
         Map<String, Integer> mapped,
         List<BodyMapper.LeftOutEntry> leftOut,
-        List<String> warnings) {
+        List<String> warnings,
+        List<MessageWarning> attention,
+        Set<String> narrativeTypes,
+        Set<String> custodians) {
 
     /**
      * Translates a document.
@@ -43,23 +52,12 @@ record CdaTranslation(
         BodyMapper body = new BodyMapper(types, root, unmapped);
         DocumentMapper header = new DocumentMapper(types, root, organization);
         ObjectNode hash = header.hashIdentifier(bytes);
-        ResourceUpdate document = new ResourceUpdate(
-                "DocumentReference", organization + "|" + hash.path("value").asText(), List.of(hash));
-        EntryUpdates updates = new EntryUpdates(
-                organization + "|" + DocumentVersions.custodianKey(header.custodian()),
-                patient,
-                document,
-                types.documentTime());
-
         ObjectNode content = header.map(bytes, hash, body.sections());
         content.set("subject", object("reference", patient.placeholder()));
+        ResourceUpdate document = documentUpdate(organization, hash, content);
+        EntryUpdates updates = new EntryUpdates(
+                EntryUpdates.sender(organization, header.custodian()), patient, document, types.documentTime());
         Optional<ResourceUpdate> visit = visit(root, types, body).map(updates::of);
-        document.edit(stored -> {
-            // The same bytes give the same resource, so a stored one is complete and may since have been superseded.
-            if (!stored.has("content")) {
-                stored.setAll(content.deepCopy());
-            }
-        });
         new ConfidentialityReader(types)
                 .highest(Stream.concat(
                         Stream.of(root, root.first("component/structuredBody"), root.first("component/nonXMLBody")),
@@ -70,18 +68,60 @@ record CdaTranslation(
                 .forEach(resource -> unmapped.addResource(root, "the header and the sections", resource));
         List<String> warnings = Stream.concat(types.warnings().stream(), unmapped.warnings(root).stream())
                 .toList();
-        return new CdaTranslation(patient, document, visit, groups, body.mapped(), body.leftOut(), warnings);
+        Set<String> custodians = Stream.of(header.custodian(), header.declaredCustodian())
+                .map(DocumentVersions::custodianKey)
+                .collect(Collectors.toSet());
+        return new CdaTranslation(
+                patient,
+                document,
+                visit,
+                groups,
+                body.mapped(),
+                body.leftOut(),
+                warnings,
+                body.attention(),
+                body.narrativeTypes(),
+                custodians);
     }
 
-    /** Returns the warnings, followed by the number of left-out entries for each kind and reason. */
-    List<String> warningsWithLeftOut() {
+    private static ResourceUpdate documentUpdate(String organization, ObjectNode hash, ObjectNode content) {
+        String key = organization + "|" + hash.path("value").asText();
+        return new ResourceUpdate("DocumentReference", key, List.of(hash)).edit(stored -> {
+            // The same bytes give the same resource, so a stored one is complete and may since have been superseded.
+            if (!stored.has("content")) {
+                stored.setAll(content.deepCopy());
+            }
+        });
+    }
+
+    /** Returns a translation whose entries are written under other keys, and so to other resources. */
+    CdaTranslation withKeys(Map<ResourceUpdate, String> keys) {
+        Map<ResourceUpdate, ResourceUpdate> moved = EntryUpdates.withKeys(entries(), keys);
+        return new CdaTranslation(
+                patient,
+                document,
+                visit.map(moved::get),
+                groups.stream()
+                        .map(group -> group.stream().map(moved::get).toList())
+                        .toList(),
+                mapped,
+                leftOut,
+                warnings,
+                attention,
+                narrativeTypes,
+                custodians);
+    }
+
+    /** Returns the warnings of both kinds, followed by the number of left-out entries for each kind and reason. */
+    List<MessageWarning> allWarnings() {
         Map<String, Long> counts = leftOut.stream()
                 .collect(Collectors.groupingBy(
                         entry -> "'" + entry.kind() + "'. " + entry.reason(), TreeMap::new, Collectors.counting()));
-        return Stream.concat(
-                        warnings.stream(),
-                        counts.entrySet().stream()
-                                .map(group -> "Left out: " + group.getValue() + " of the kind " + group.getKey()))
+        Stream<String> routine = Stream.concat(
+                warnings.stream(),
+                counts.entrySet().stream()
+                        .map(group -> "Left out: " + group.getValue() + " of the kind " + group.getKey()));
+        return Stream.concat(attention.stream(), routine.map(MessageWarning::routine))
                 .toList();
     }
 

@@ -35,7 +35,7 @@ final class CdaTypeMapper {
     /** Matches the common UCUM units. Senders also use free text as a unit, which must not be labeled as UCUM. */
     private static final Pattern UCUM = Pattern.compile("/?" + UCUM_TERM + "([./]" + UCUM_TERM + "){0,3}");
 
-    private final CdaParser.Document document;
+    private final DocumentNarrative narrative;
     private final TimestampMapper timestamps;
     private final String documentTime;
     private final Set<String> warnings = new LinkedHashSet<>();
@@ -43,7 +43,7 @@ final class CdaTypeMapper {
 
     CdaTypeMapper(CdaParser.Document document, ZoneId zone) {
         CdaElement created = document.root().first("effectiveTime");
-        this.document = document;
+        this.narrative = new DocumentNarrative(document);
         this.timestamps = new TimestampMapper(created.attribute("value"), zone);
         this.documentTime = time(created);
     }
@@ -51,6 +51,10 @@ final class CdaTypeMapper {
     /** Returns the time at which the document was created, or an empty string. */
     String documentTime() {
         return documentTime;
+    }
+
+    DocumentNarrative narrative() {
+        return narrative;
     }
 
     List<String> warnings() {
@@ -64,16 +68,14 @@ final class CdaTypeMapper {
 
     /** Returns the narrative to which an element refers, or else the element's own text. */
     String text(CdaElement element) {
-        String id = element.first("reference").attribute("value").replaceFirst("^#", "");
-        String narrative =
-                document.elementsById().getOrDefault(id, CdaElement.MISSING).text();
-        referencedText += narrative.length();
+        String referenced = narrative.target(element).text();
+        referencedText += referenced.length();
         CdaParser.require(
                 referencedText <= MAX_REFERENCED_TEXT, MAX_REFERENCED_TEXT, "characters of narrative in entries");
-        if (!narrative.isEmpty()) {
+        if (!referenced.isEmpty()) {
             element.first("reference").markMapped();
         }
-        String text = id.isEmpty() || narrative.isEmpty() ? element.text() : narrative;
+        String text = referenced.isEmpty() ? element.text() : referenced;
         if (text.length() > CdaElement.MAX_TEXT_LENGTH) {
             warn(element, "The text was shortened. The original document has all of it.");
         }

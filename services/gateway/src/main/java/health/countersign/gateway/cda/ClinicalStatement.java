@@ -29,6 +29,26 @@ record ClinicalStatement(EntryKind kind, CdaElement element) {
         return Set.of("act", "organizer").contains(outer.name()) ? outer : CdaElement.MISSING;
     }
 
+    /** Returns the coded element that names the entry, such as its drug or its first allergen. */
+    CdaElement namingCode() {
+        return element.first(
+                switch (kind) {
+                    case ALLERGY -> "participant/participantRole/playingEntity/code";
+                    case PROBLEM -> "value";
+                    case MEDICATION, IMMUNIZATION -> "consumable/manufacturedProduct/manufacturedMaterial/code";
+                    case DEVICE -> "playingDevice/code";
+                    default -> "code";
+                });
+    }
+
+    /** Returns the element that can name the entry in free text, beside its code. */
+    CdaElement namingText() {
+        return element.first(
+                kind == EntryKind.ALLERGY
+                        ? "participant/participantRole/playingEntity/name"
+                        : "consumable/manufacturedProduct/manufacturedMaterial/name");
+    }
+
     boolean isNegated() {
         return element.isNegated() || wrapper().isNegated();
     }
@@ -53,7 +73,7 @@ record ClinicalStatement(EntryKind kind, CdaElement element) {
 
     /** Returns the reason why the entry does not state a fact about the patient, if it does not. */
     Optional<String> obstacle() {
-        if (Stream.concat(Stream.of(element), element.ancestors()).anyMatch(ClinicalStatement::hasOtherSubject)) {
+        if (isAboutAnotherPerson(element)) {
             return Optional.of("The entry is about another person, such as a relative.");
         }
         if (element.ancestors().anyMatch(outer -> outer.isNegated() && !outer.equals(wrapper()))) {
@@ -122,6 +142,10 @@ record ClinicalStatement(EntryKind kind, CdaElement element) {
         return element.first("author").exists()
                 ? element.first("author")
                 : wrapper().first("author");
+    }
+
+    static boolean isAboutAnotherPerson(CdaElement element) {
+        return Stream.concat(Stream.of(element), element.ancestors()).anyMatch(ClinicalStatement::hasOtherSubject);
     }
 
     private static boolean hasOtherSubject(CdaElement act) {

@@ -10,19 +10,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Maps allergies to AllergyIntolerance and problems to Condition, following HL7's C-CDA on FHIR. */
 record ConcernMapper(CdaTypeMapper types) {
-    private static final int PROBLEM_STATUS = 6;
     private static final int SEVERITY = 8;
     private static final int REACTION = 9;
-    private static final int ALLERGY_STATUS = 28;
     private static final int ENCOUNTER_DIAGNOSIS = 80;
     private static final int CRITICALITY = 145;
     private static final String ACTIVE = "active";
 
-    private static final Map<String, String> STATUSES =
-            Map.of("55561003", ACTIVE, "73425007", "inactive", "413322009", "resolved");
+    /** Each allergen repeats the reactions of its entry. Further allergens are reported as lost. */
+    private static final int MAX_ALLERGENS = 20;
+
+    private static final String UNSPECIFIED_REACTION = "Unspecified reaction";
+    private static final String NEGATED_BUT_ACTIVE = "The document marks it as ruled out, but also calls it active.";
+    private static final EntryStatus CURRENT = EntryStatus.certain(ACTIVE, "");
+    private static final EntryStatus INACTIVE = EntryStatus.certain("inactive", "");
+
     private static final Map<String, String> VERIFICATIONS = Map.of("415684004", "provisional", "410516002", "refuted");
     private static final Map<String, String> SEVERITIES =
             Map.of("255604002", "mild", "6736007", "moderate", "24484000", "severe", "399166001", "severe");
@@ -66,31 +71,78 @@ record ConcernMapper(CdaTypeMapper types) {
             "(?i)none|no ((known|active|current|medical) ){0,3}(problems?|diagnos[ie]s)( or disability)?\\.?");
     private static final Pattern NO_ALLERGIES =
             Pattern.compile("(?i)\\b(none|nk[dmf]?a|no known$|(no|denies) ([\\w/]+ ){0,4}allerg(y|ies)(?! to))\\b");
-    private static final Pattern FILLER = Pattern.compile("(?i)^none$|\\bnot available$"
+    private static final Pattern FILLER = Pattern.compile("(?i)^none$|\\bnot available$|^#\\S+$"
             + "|^no (\\w+ ){0,3}(medications?|drugs?|procedures?|immunizations?|information|data)\\b");
     private static final Pattern NO_INFORMATION = Pattern.compile(
             "(?i)\\b(no (\\w+ )?(information|data)|unknown|not (available|assessed|recorded|documented|on file))\\b");
 
+    /** Maps an allergy to one resource for each of its allergens. */
     MappingOutcome allergy(ClinicalStatement allergy) {
-        CdaElement element = allergy.element();
-        CdaElement agent = element.all("participant/participantRole/playingEntity")
-                .findFirst()
-                .orElse(CdaElement.MISSING);
-        ObjectNode substance = types.codeable(agent.first("code"), agent.first("name"));
+        List<MappingOutcome> outcomes = allergy.element()
+                .all("participant/participantRole/playingEntity")
+                .limit(MAX_ALLERGENS)
+                .map(agent -> types.codeable(agent.first("code"), agent.first("name")))
+                .filter(substance -> !substance.isEmpty())
+                .distinct()
+                .map(substance -> allergy(allergy, substance))
+                .toList();
+        List<ObjectNode> resources = outcomes.stream()
+                .flatMap(outcome ->
+                        outcome instanceof MappingOutcome.Mapped mapped ? mapped.resources().stream() : Stream.empty())
+                .toList();
+        if (!resources.isEmpty()) {
+            return new MappingOutcome.Mapped(resources);
+        }
+        return outcomes.isEmpty() ? allergy(allergy, object()) : outcomes.get(0);
+    }
+
+    private MappingOutcome allergy(ClinicalStatement allergy, ObjectNode substance) {
         ObjectNode resource = object(
                 "resourceType", "AllergyIntolerance",
                 "recordedDate", types.time(allergy.author().first("time")),
                 "recorder", CdaTypeMapper.actor(allergy.author().first("assignedAuthor")),
                 "note", allergy.notes(types));
-        if (allergy.isNegated()
-                || allergy.lookUpStatusObservation(Map.of("410516002", "refuted"))
+        if (!allergy.isNegated()
+                && !allergy.lookUpStatusObservation(Map.of("410516002", "refuted"))
                         .equals("refuted")) {
-            return negatedAllergy(allergy, substance, resource);
+            return assertedAllergy(allergy, substance, resource, new ConcernStatusReader(types, allergy).read(), "");
         }
-        return assertedAllergy(allergy, substance, resource);
+        String doubt = doubtAboutNegation(allergy, substance);
+        return doubt.isEmpty()
+                ? negatedAllergy(allergy, substance, resource)
+                : assertedAllergy(
+                        allergy,
+                        isUnspecific(substance) ? object("text", "Allergen not named") : substance,
+                        resource,
+                        EntryStatus.doubtful(ACTIVE, doubt),
+                        "unconfirmed");
     }
 
-    private MappingOutcome assertedAllergy(ClinicalStatement allergy, ObjectNode agent, ObjectNode resource) {
+    /** Returns how the document contradicts the negation of an allergy, or an empty string if it does not. */
+    private String doubtAboutNegation(ClinicalStatement allergy, ObjectNode substance) {
+        boolean named = !isUnspecific(substance);
+        // "No known allergies" often comes with a placeholder for a reaction, whose text is arbitrary.
+        boolean reacts = reactions(allergy).stream()
+                .map(reaction -> reaction.at("/manifestation/0"))
+                .filter(symptom -> symptom.has("coding") || named)
+                .map(CdaTypeMapper::name)
+                .anyMatch(name -> !name.equals(UNSPECIFIED_REACTION)
+                        && !ABSENCE.matcher(name).find()
+                        && !AbsenceWording.matches(name));
+        if (reacts) {
+            return "The document marks it as ruled out, but also records a reaction.";
+        }
+        return named && types.narrative().rowOf(allergy).affirms() ? NEGATED_BUT_ACTIVE : "";
+    }
+
+    private static boolean isUnspecific(ObjectNode substance) {
+        return substance.isEmpty()
+                || UNSPECIFIC_SUBSTANCES.contains(substance.at("/coding/0/code").asText())
+                || ABSENCE.matcher(CdaTypeMapper.name(substance)).find();
+    }
+
+    private MappingOutcome assertedAllergy(
+            ClinicalStatement allergy, ObjectNode agent, ObjectNode resource, EntryStatus status, String verification) {
         CdaElement element = allergy.element();
         ObjectNode substance = agent;
         String type = element.code("value");
@@ -107,11 +159,8 @@ record ConcernMapper(CdaTypeMapper types) {
         // Some systems send "No known allergies" as the name of a substance, without negationInd.
         Optional<String> denied = ListedEntryStatus.deniedCategory(object("code", substance));
         if (denied.isPresent() && reactions.isEmpty()) {
-            return withStatus(
-                    allergy,
-                    resource.set("code", noKnownAllergy(denied.get())),
-                    clinicalStatus(allergy, ALLERGY_STATUS),
-                    "");
+            resource.set("code", noKnownAllergy(denied.get()));
+            return withStatus(allergy, resource, EntryStatus.certain(status.code(), ""), "");
         }
         resource.setAll(object(
                 "code", substance,
@@ -120,7 +169,7 @@ record ConcernMapper(CdaTypeMapper types) {
                 "criticality", ClinicalStatement.lookUpRelated(element, CRITICALITY, CRITICALITIES),
                 "onsetDateTime", types.start(element.first("effectiveTime")),
                 "reaction", reactions));
-        return withStatus(allergy, resource, clinicalStatus(allergy, ALLERGY_STATUS), "");
+        return withStatus(allergy, resource, status, verification);
     }
 
     /** Returns whether the value of an allergy observation only classifies the allergy, without naming its cause. */
@@ -138,17 +187,14 @@ record ConcernMapper(CdaTypeMapper types) {
             return MappingOutcome.unreadable("The negated allergy states only that there is no information.");
         }
         String type = allergy.element().code("value");
-        boolean unspecific = substance.isEmpty()
-                || UNSPECIFIC_SUBSTANCES.contains(code)
-                || ABSENCE.matcher(name).find();
-        if (!unspecific) {
-            return withStatus(allergy, resource.set("code", withoutAbsence(substance)), "inactive", "refuted");
+        if (!isUnspecific(substance)) {
+            return withStatus(allergy, resource.set("code", withoutAbsence(substance)), INACTIVE, "refuted");
         }
         if (substance.isEmpty() && !isGeneralAllergy(type) && !UNSPECIFIC_SUBSTANCES.contains(type)) {
             ObjectNode named = types.codeable(allergy.element().first("value"));
             return ABSENCE.matcher(CdaTypeMapper.name(named)).find()
-                    ? withStatus(allergy, resource.set("code", named), ACTIVE, "")
-                    : withStatus(allergy, resource.set("code", named), "inactive", "refuted");
+                    ? withStatus(allergy, resource.set("code", named), CURRENT, "")
+                    : withStatus(allergy, resource.set("code", named), INACTIVE, "refuted");
         }
         if (substance.isEmpty()
                 && !wording.isBlank()
@@ -159,13 +205,13 @@ record ConcernMapper(CdaTypeMapper types) {
         if (!code.isEmpty()
                 && !UNSPECIFIC_SUBSTANCES.contains(code)
                 && !withoutAbsence(substance).findValues("display").isEmpty()) {
-            return withStatus(allergy, resource.set("code", withoutAbsence(substance)), "inactive", "refuted");
+            return withStatus(allergy, resource.set("code", withoutAbsence(substance)), INACTIVE, "refuted");
         }
         resource.set("code", noKnownAllergy(CATEGORIES.getOrDefault(type, drugs ? "medication" : "")));
-        return withStatus(allergy, resource, ACTIVE, "");
+        return withStatus(allergy, resource, CURRENT, "");
     }
 
-    private static ObjectNode noKnownAllergy(String category) {
+    static ObjectNode noKnownAllergy(String category) {
         return switch (category) {
             case "medication" -> CodeSystems.snomed("409137002", "No known drug allergy");
             case "food" -> CodeSystems.snomed("429625007", "No known food allergy");
@@ -208,7 +254,7 @@ record ConcernMapper(CdaTypeMapper types) {
         // FHIR stores a severity only in a reaction, and requires a manifestation there.
         all.stream()
                 .filter(reaction -> !reaction.has("manifestation"))
-                .forEach(reaction -> reaction.putArray("manifestation").add(object("text", "Unspecified reaction")));
+                .forEach(reaction -> reaction.putArray("manifestation").add(object("text", UNSPECIFIED_REACTION)));
         return all;
     }
 
@@ -216,24 +262,23 @@ record ConcernMapper(CdaTypeMapper types) {
         CdaElement element = problem.element();
         ObjectNode code = types.codeable(element.first("value"), element.first("text"));
         String verification = verification(problem, code);
-        boolean negated = verification.equals("refuted");
-        if (negated) {
+        EntryStatus status = new ConcernStatusReader(types, problem).read();
+        if (verification.equals("refuted")) {
             code = withoutAbsence(code);
-            if (code.isEmpty()
+            boolean general = code.isEmpty()
                     || Set.of("55607006", "160245001")
-                            .contains(code.at("/coding/0/code").asText())) {
-                code = CodeSystems.snomed("55607006", "Problem");
-            }
+                            .contains(code.at("/coding/0/code").asText());
+            boolean contradicted = !general && types.narrative().rowOf(problem).affirms();
+            code = general ? CodeSystems.snomed("55607006", "Problem") : code;
+            verification = contradicted ? "unconfirmed" : verification;
+            status = contradicted
+                    ? EntryStatus.doubtful(ACTIVE, NEGATED_BUT_ACTIVE)
+                    : EntryStatus.certain("inactive", status.end());
         } else if (code.isEmpty()) {
             return MappingOutcome.unreadable("The problem has neither a code nor a text.");
         }
         boolean diagnosis = problem.wrapper().hasTemplate(ENCOUNTER_DIAGNOSIS)
-                || element.ancestors().anyMatch(outer -> outer.name().equals("encounter"));
-        String status = negated ? "inactive" : clinicalStatus(problem, PROBLEM_STATUS);
-        String end = types.period(element.first("effectiveTime")).path("end").asText();
-        if (status.equals(ACTIVE) && !end.isEmpty()) {
-            types.warn(element, "The problem is active, so its end date was left out.");
-        }
+                || element.enclosing("encounter").exists();
         ObjectNode resource = object(
                 "resourceType", "Condition",
                 "category",
@@ -242,7 +287,7 @@ record ConcernMapper(CdaTypeMapper types) {
                                 diagnosis ? "encounter-diagnosis" : "problem-list-item")),
                 "code", code,
                 "onsetDateTime", types.start(element.first("effectiveTime")),
-                "abatementDateTime", status.equals(ACTIVE) ? "" : end,
+                "abatementDateTime", status.end(),
                 "recordedDate", types.time(problem.author().first("time")),
                 "recorder", CdaTypeMapper.actor(problem.author().first("assignedAuthor")),
                 "note", problem.notes(types));
@@ -250,10 +295,13 @@ record ConcernMapper(CdaTypeMapper types) {
     }
 
     /** Returns a problem's verification status. Its code, a qualifier or its status observation can negate it too. */
-    private static String verification(ClinicalStatement problem, ObjectNode code) {
+    private String verification(ClinicalStatement problem, ObjectNode code) {
         String coded = code.at("/coding/0/code").asText();
         if (problem.isNegated()
                 || coded.equals("160245001")
+                || (coded.equals("55607006")
+                        && AbsenceWording.matches(
+                                types.narrative().rowOf(problem).text()))
                 || (Set.of("", "55607006").contains(coded)
                         && NO_PROBLEMS.matcher(CdaTypeMapper.name(code)).matches())) {
             return "refuted";
@@ -266,39 +314,9 @@ record ConcernMapper(CdaTypeMapper types) {
                 .orElseGet(() -> problem.lookUpStatusObservation(VERIFICATIONS));
     }
 
-    /**
-     * Returns the clinical status of an allergy or problem. Some systems mark every concern as completed, so that
-     * status alone never ends an allergy.
-     */
-    private String clinicalStatus(ClinicalStatement statement, int statusTemplate) {
-        String stated = CdaTypeMapper.firstText(
-                ClinicalStatement.lookUpRelated(statement.element(), statusTemplate, STATUSES),
-                statement.lookUpStatusObservation(STATUSES));
-        if (!stated.isEmpty()) {
-            return stated;
-        }
-        String concern = ClinicalStatement.status(statement.wrapper());
-        String end = types.time(statement.element().first("effectiveTime/high"));
-        boolean allergy = statement.kind() == EntryKind.ALLERGY;
-        if (!end.isEmpty()
-                && !CdaTypeMapper.isBefore(types.documentTime(), end)
-                && !(allergy && concern.equals(ACTIVE))) {
-            return "resolved";
-        }
-        if (concern.equals("completed")
-                && allergy
-                && types.time(statement.wrapper().first("effectiveTime/high")).isEmpty()) {
-            types.warn(
-                    statement.element(),
-                    "The allergy's concern is completed but has no end, so the allergy is active.");
-            return ACTIVE;
-        }
-        boolean tracked = allergy || statement.wrapper().code("code").equals("CONC");
-        return tracked && Set.of("completed", "suspended", "aborted").contains(concern) ? "inactive" : ACTIVE;
-    }
-
     private static MappingOutcome withStatus(
-            ClinicalStatement statement, ObjectNode resource, String clinical, String verification) {
+            ClinicalStatement statement, ObjectNode resource, EntryStatus status, String verification) {
+        String clinical = status.code();
         boolean allergy = statement.kind() == EntryKind.ALLERGY;
         if (ClinicalStatement.status(statement.wrapper()).equals(clinical)) {
             statement.wrapper().first("statusCode").markMapped();
@@ -309,6 +327,6 @@ record ConcernMapper(CdaTypeMapper types) {
         if (!verification.isEmpty()) {
             resource.set("verificationStatus", EntryUpdates.verificationStatus(resource, verification));
         }
-        return new MappingOutcome.Mapped(resource);
+        return new MappingOutcome.Mapped(EntryStatus.withDoubt(resource, status.doubt()));
     }
 }

@@ -37,14 +37,37 @@ record DocumentMapper(CdaTypeMapper types, CdaElement root, String organization)
         }
     }
 
-    /** Returns a Reference with the identifier and the name of the organization that maintains the document. */
+    /**
+     * Returns a Reference with the identifier and the name of the organization that maintains the document. The
+     * author's organization supplies what the custodian lacks, unless the two are different organizations.
+     */
     ObjectNode custodian() {
-        CdaElement custodian = root.first("custodian/assignedCustodian/representedCustodianOrganization");
+        ObjectNode custodian = declaredCustodian();
+        root.all("author/assignedAuthor/representedOrganization")
+                .map(DocumentMapper::reference)
+                .filter(author -> !author.isEmpty() && !differ(custodian, author))
+                .findFirst()
+                .ifPresent(author ->
+                        author.properties().forEach(field -> custodian.putIfAbsent(field.getKey(), field.getValue())));
+        return custodian;
+    }
+
+    /** Returns the custodian as the header states it, and as release 0.4.0 stored it. */
+    ObjectNode declaredCustodian() {
+        return reference(root.first("custodian/assignedCustodian/representedCustodianOrganization"));
+    }
+
+    /** A custodian with only an identifier takes any author's name, which is more use to a reader than none. */
+    private static boolean differ(ObjectNode custodian, ObjectNode author) {
+        return custodian.has("display") && !custodian.path("display").equals(author.path("display"));
+    }
+
+    private static ObjectNode reference(CdaElement organization) {
         return object(
                 "identifier",
-                CdaTypeMapper.identifiers(custodian).stream().findFirst(),
+                CdaTypeMapper.identifiers(organization).stream().findFirst(),
                 "display",
-                custodian.first("name").text());
+                organization.first("name").text());
     }
 
     /** Returns the DocumentReference, without its subject and its encounter. */

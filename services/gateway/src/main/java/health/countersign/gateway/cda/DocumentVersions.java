@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Relates a document to the stored documents of the same patient, organization and custodian. A document replaces
@@ -11,25 +12,33 @@ import java.util.Optional;
  *
  * @param replaced the stored documents that the new document replaces
  * @param superseded whether a stored document replaces the new one, which therefore arrived out of order
+ * @param ofSameSource all stored documents of the same source, including the new one if it is being delivered again
  */
-record DocumentVersions(List<ObjectNode> replaced, boolean superseded) {
+record DocumentVersions(List<ObjectNode> replaced, boolean superseded, List<ObjectNode> ofSameSource) {
     /** The extension that holds a document's {@code versionNumber}. */
     static final String VERSION = "https://countersign.health/document-version";
 
     /** The type of the identifier that holds a document's {@code setId}. */
     static final String SET_ID = "CDA set id";
 
-    /** Compares a new DocumentReference with the patient's stored ones. */
-    static DocumentVersions of(ObjectNode document, List<ObjectNode> stored) {
+    /**
+     * Compares a new DocumentReference with the patient's stored ones.
+     *
+     * @param custodians the {@linkplain #custodianKey keys} under which the document's custodian may be stored
+     */
+    static DocumentVersions of(ObjectNode document, Set<String> custodians, List<ObjectNode> stored) {
         JsonNode hash = document.at("/identifier/0");
-        List<ObjectNode> others = stored.stream()
+        List<ObjectNode> ofSameSource = stored.stream()
                 .filter(other -> other.at("/identifier/0/system").equals(hash.path("system"))
-                        && !other.at("/identifier/0/value").equals(hash.path("value"))
-                        && custodianKey(other.path("custodian")).equals(custodianKey(document.path("custodian"))))
+                        && custodians.contains(custodianKey(other.path("custodian"))))
+                .toList();
+        List<ObjectNode> others = ofSameSource.stream()
+                .filter(other -> !other.at("/identifier/0/value").equals(hash.path("value")))
                 .toList();
         return new DocumentVersions(
                 others.stream().filter(other -> replaces(document, other)).toList(),
-                others.stream().anyMatch(other -> replaces(other, document) && !replaces(document, other)));
+                others.stream().anyMatch(other -> replaces(other, document) && !replaces(document, other)),
+                ofSameSource);
     }
 
     /** Returns a string that identifies a custodian: its identifier, or else its name. */

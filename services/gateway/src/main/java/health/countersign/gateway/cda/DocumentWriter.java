@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.journal.MessageState;
-import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.write.EntryOwnership;
 import health.countersign.gateway.write.ListedEntryStatus;
 import health.countersign.gateway.write.PatientDataWriter;
@@ -15,14 +14,14 @@ import health.countersign.gateway.write.PatientMatch;
 import health.countersign.gateway.write.PatientResourceUpdates;
 import health.countersign.gateway.write.ResourceUpdate;
 import health.countersign.gateway.write.UpdateBundleBuilder;
-import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,13 +33,12 @@ import java.util.stream.Stream;
  * retraction of the versions that it replaces. Each step can be repeated, so a delivery can resume after a failure.
  * The original contains all entries, so nothing is written if any entry has been erased.
  */
-record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organization) {
+record DocumentWriter(Vertx vertx, FhirServer fhir, CdaTranslation translation, String organization) {
     /** The number of entries in one transaction. It leaves room below the limit of 250 entries in a change. */
     private static final int ENTRIES_PER_WRITE = 200;
 
-    private static final int MAX_PATHS_IN_WARNING = 20;
-    private static final String CORRECTED = "someone else has changed them since they were imported";
-    private static final String UNCERTAIN = "this version may have them in a form that could not be mapped";
+    private static final String UNCERTAIN = "because this version may have them in a form that could not be mapped";
+    private static final String OMITTED = "because this version of the document no longer lists them";
 
     Future<DeliveryResult> run() {
         return writer(List.of()).find().compose(match -> {
@@ -52,7 +50,8 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
                     match.patient().map(found -> found.path("id").asText()).orElse("");
             return checkErased(match, translation.entries())
                     .compose(checked -> ifDelivered(
-                            checked, () -> findVersions(patient).compose(versions -> write(patient, versions))));
+                            checked,
+                            () -> findVersions(patient).compose(versions -> matchAndWrite(patient, versions))));
         });
     }
 
@@ -90,23 +89,40 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
                 ? Future.succeededFuture(List.of())
                 : fhir.search("DocumentReference", Map.of("patient", patient));
         return stored.map(
-                documents -> DocumentVersions.of(translation.document().create(), documents));
+                documents -> DocumentVersions.of(translation.document().create(), translation.custodians(), documents));
     }
 
-    private Future<DeliveryResult> write(String patient, DocumentVersions versions) {
+    private Future<DeliveryResult> matchAndWrite(String patient, DocumentVersions versions) {
         if (versions.superseded()) {
             translation.document().edit(document -> document.put("status", "superseded"));
             return writer(List.of(translation.document())).run();
         }
+        if (versions.ofSameSource().isEmpty()) {
+            return write(patient, versions, List.of());
+        }
+        Map<String, String> senders = new HashMap<>();
+        versions.ofSameSource()
+                .forEach(document ->
+                        senders.put(path(document), EntryUpdates.sender(organization, document.path("custodian"))));
+        Set<String> replacedOrOwn = Stream.concat(
+                        versions.replaced().stream().map(EntryUpdates::path),
+                        Stream.of("DocumentReference/" + id(patient, translation.document())))
+                .collect(Collectors.toSet());
+        return new StoredEntryFinder(fhir, patient)
+                .statedBy(senders.keySet(), translation.entries().stream().map(ResourceUpdate::type))
+                .compose(stored -> vertx.executeBlocking(
+                                () -> translation.withKeys(
+                                        new StoredEntryMatcher(patient, stored, senders, replacedOrOwn)
+                                                .match(translation.entries())),
+                                false)
+                        .compose(matched -> new DocumentWriter(vertx, fhir, matched, organization)
+                                .write(patient, versions, stored)));
+    }
+
+    private Future<DeliveryResult> write(String patient, DocumentVersions versions, List<ObjectNode> stored) {
         translation.document().edit(document -> versions.replaced().forEach(older -> relate(document, older)));
-        Set<String> corrected = new LinkedHashSet<>();
-        translation
-                .entries()
-                .forEach(update -> update.edit(entry -> {
-                    if (EntryUpdates.isCorrected(entry)) {
-                        corrected.add(path(entry));
-                    }
-                }));
+        EntryChanges changes = new EntryChanges(stored);
+        translation.entries().forEach(changes::observe);
         Future<DeliveryResult> done = writer(original()).run();
         for (List<ResourceUpdate> chunk : chunks()) {
             done = done.compose(
@@ -114,7 +130,7 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
         }
         return done.compose(
                         result -> ifDelivered(result, () -> supersede(patient, versions.replaced(), result.entries())))
-                .map(result -> result.withWarnings(warning("updated", CORRECTED, corrected.stream())));
+                .map(result -> result.withWarnings(changes.warnings()));
     }
 
     /** Returns the updates that store the document and the encounter of its header. */
@@ -178,22 +194,21 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
                         written.stream().map(entry -> entry.replaceFirst("/_history/.*", "")),
                         translation.entries().stream().map(update -> update.type() + "/" + id(patient, update)))
                 .collect(Collectors.toSet());
-        boolean hasEntries = !translation.groups().isEmpty()
+        boolean hasEntries = translation.mapped().values().stream().anyMatch(count -> count > 0)
                 || translation.leftOut().stream()
                         .anyMatch(entry -> !entry.kind().equals("other"));
-        Future<Map<String, ObjectNode>> found =
-                hasEntries && !replaced.isEmpty() ? findEntries(patient) : Future.succeededFuture(Map.of());
+        Future<Map<String, ObjectNode>> found = hasEntries && !replaced.isEmpty()
+                ? new StoredEntryFinder(fhir, patient).withProvenance()
+                : Future.succeededFuture(Map.of());
         return found.compose(stored -> {
             List<ObjectNode> omitted = stored.values().stream()
                     .filter(entry -> !repeated.contains(path(entry)) && !ListedEntryStatus.isEnteredInError(entry))
-                    .filter(entry -> sources.contains(EntryUpdates.extension(entry, EntryUpdates.SOURCE_DOCUMENT)
-                            .at("/valueReference/reference")
-                            .asText()))
+                    .filter(entry -> sources.contains(EntryUpdates.sourceDocument(entry)))
                     .toList();
             return retract(
                     patient,
                     replaced,
-                    OmittedEntries.of(omitted, translation.leftOut(), new EntryOwnership(stored), organization));
+                    OmittedEntries.of(omitted, translation, new EntryOwnership(stored), organization));
         });
     }
 
@@ -204,6 +219,10 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
             ListedEntryStatus.retract(entry, entry.has("verificationStatus"));
             EntryOwnership.writeChecksum(entry);
         }
+        for (ObjectNode entry : omitted.essential()) {
+            EntryOwnership.writeChecksum(EntryStatus.withDoubt(entry, OmittedEntries.DOUBT));
+            changed.add(entry);
+        }
         replaced.stream()
                 .filter(older -> older.path("status").asText().equals("current"))
                 .forEach(older -> changed.add(older.put("status", "superseded")));
@@ -212,29 +231,13 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
                     chunk.forEach(builder::add);
                     return fhir.write(builder.bundle("batch"));
                 })
-                .map(result -> result.withWarnings(warning(
-                                "retracted",
-                                CORRECTED,
-                                omitted.corrected().stream().map(EntryUpdates::path)))
-                        .withWarnings(warning(
-                                "retracted",
-                                UNCERTAIN,
-                                omitted.uncertain().stream().map(EntryUpdates::path))));
-    }
-
-    /** Returns the patient's entries and the Provenance of their current versions, keyed by {@code Type/id}. */
-    private Future<Map<String, ObjectNode>> findEntries(String patient) {
-        List<String> types = Stream.of(EntryKind.values())
-                .flatMap(kind -> kind.resourceTypes().stream())
-                .distinct()
-                .toList();
-        Map<String, String> parameters = Map.of("patient", patient, "_revinclude", "Provenance:target");
-        return SequentialFutures.map(types, type -> fhir.search(type, parameters))
-                .map(results -> {
-                    Map<String, ObjectNode> stored = new LinkedHashMap<>();
-                    results.forEach(found -> found.forEach(resource -> stored.put(path(resource), resource)));
-                    return stored;
-                });
+                .map(result -> result.withWarnings(Stream.of(
+                                EntryChanges.warning("retracted, " + OMITTED, omitted.retractable()),
+                                EntryChanges.warning("kept and marked as uncertain, " + OMITTED, omitted.essential()),
+                                EntryChanges.warning("not retracted, " + EntryChanges.CORRECTED, omitted.corrected()),
+                                EntryChanges.warning("not retracted, " + UNCERTAIN, omitted.uncertain()))
+                        .flatMap(Optional::stream)
+                        .toList()));
     }
 
     private static <T> Future<DeliveryResult> inChunks(List<T> items, Function<List<T>, Future<DeliveryResult>> send) {
@@ -244,15 +247,6 @@ record DocumentWriter(FhirServer fhir, CdaTranslation translation, String organi
             done = done.compose(result -> ifDelivered(result, () -> send.apply(chunk)));
         }
         return done;
-    }
-
-    private static List<MessageWarning> warning(String action, String reason, Stream<String> paths) {
-        List<String> all = paths.toList();
-        String listed = all.stream().limit(MAX_PATHS_IN_WARNING).collect(Collectors.joining(", "));
-        return all.isEmpty()
-                ? List.of()
-                : List.of(MessageWarning.attention("Stored entries were not %s, because %s (%d in total): %s"
-                        .formatted(action, reason, all.size(), listed)));
     }
 
     private PatientDataWriter writer(List<ResourceUpdate> entries) {

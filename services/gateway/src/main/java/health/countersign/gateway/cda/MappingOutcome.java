@@ -1,11 +1,16 @@
 package health.countersign.gateway.cda;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 
 /** The result of mapping one entry. */
 sealed interface MappingOutcome {
-    /** An entry that became a resource. The resource has no identifiers, patient or source document yet. */
-    record Mapped(ObjectNode resource) implements MappingOutcome {}
+    /** An entry that became one or more resources. They have no identifiers, patient or source document yet. */
+    record Mapped(List<ObjectNode> resources) implements MappingOutcome {
+        Mapped(ObjectNode resource) {
+            this(List.of(resource));
+        }
+    }
 
     /**
      * An entry that remains only in the original document. The reason contains no patient data.

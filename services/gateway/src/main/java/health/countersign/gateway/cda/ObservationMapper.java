@@ -79,7 +79,7 @@ record ObservationMapper(CdaTypeMapper types) {
     }
 
     /** Converts a value of any data type to {@code value[x]}. A value that does not fit its type becomes a string. */
-    private ObjectNode value(CdaElement value) {
+    ObjectNode value(CdaElement value) {
         String type = value.attribute("type").replaceFirst(".*:", "");
         String literal = CdaTypeMapper.firstText(
                 value.attribute("value"), value.first("translation").attribute("value"));

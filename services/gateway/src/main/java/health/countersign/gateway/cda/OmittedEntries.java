@@ -2,8 +2,16 @@ package health.countersign.gateway.cda;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.reading.Alerts;
+import health.countersign.fhir.reading.Group;
+import health.countersign.fhir.reading.Reading;
+import health.countersign.fhir.reading.ReadingContext;
+import health.countersign.fhir.reading.ResourceReader;
+import health.countersign.fhir.reading.Severity;
 import health.countersign.gateway.write.EntryOwnership;
+import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,32 +22,62 @@ import java.util.stream.Collectors;
  * @param retractable the entries that the new version retracts
  * @param corrected the entries that stay because someone else wrote their current version
  * @param uncertain the entries that stay because the new version may have them in a form that could not be mapped
+ * @param essential the entries that stay, marked as uncertain, because an omission must not hide them
  */
-record OmittedEntries(List<ObjectNode> retractable, List<ObjectNode> corrected, List<ObjectNode> uncertain) {
+record OmittedEntries(
+        List<ObjectNode> retractable,
+        List<ObjectNode> corrected,
+        List<ObjectNode> uncertain,
+        List<ObjectNode> essential) {
+    static final String DOUBT = "A newer version of its document no longer lists it, but does not say why.";
+
     /** Sorts the omitted entries. The ownership rule is the one that also applies to HL7 v2 results. */
     static OmittedEntries of(
-            List<ObjectNode> omitted,
-            List<BodyMapper.LeftOutEntry> leftOut,
-            EntryOwnership ownership,
-            String organization) {
-        Set<String> uncertain = findUncertain(omitted, leftOut);
-        OmittedEntries entries = new OmittedEntries(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+            List<ObjectNode> omitted, CdaTranslation version, EntryOwnership ownership, String organization) {
+        Set<String> uncertain = findUncertain(omitted, version);
+        ReadingContext context = ReadingContext.of(Clock.systemUTC());
+        Set<String> essential = omitted.stream()
+                .filter(entry -> isEssential(entry, context))
+                .map(EntryUpdates::path)
+                .collect(Collectors.toSet());
+        OmittedEntries entries =
+                new OmittedEntries(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (ObjectNode entry : omitted) {
             if (!ownership.belongsTo(entry, organization) || EntryUpdates.isCorrected(entry)) {
                 entries.corrected.add(entry);
-            } else if (uncertain.contains(EntryUpdates.path(entry))
-                    || entry.path("result").findValuesAsText("reference").stream()
-                            .anyMatch(uncertain::contains)) {
+            } else if (isOrHasResultIn(entry, uncertain)) {
                 entries.uncertain.add(entry);
-            } else {
+            } else if (!isOrHasResultIn(entry, essential)) {
                 entries.retractable.add(entry);
+            } else if (!EntryStatus.doubtOf(entry).equals(DOUBT)) {
+                entries.essential.add(entry);
             }
         }
         return entries;
     }
 
+    private static boolean isOrHasResultIn(ObjectNode entry, Set<String> paths) {
+        return paths.contains(EntryUpdates.path(entry))
+                || entry.path("result").findValuesAsText("reference").stream().anyMatch(paths::contains);
+    }
+
+    /** Returns whether a clinician who misses the entry could harm the patient with the next order. */
+    private static boolean isEssential(ObjectNode entry, ReadingContext context) {
+        Reading reading = ResourceReader.read(entry, context);
+        return switch (entry.path("resourceType").asText()) {
+            case "AllergyIntolerance", "MedicationRequest", "MedicationStatement" ->
+                reading.group() == Group.CURRENT
+                        || (reading.group() == Group.UNCERTAIN
+                                && !entry.path("status").asText().equals("not-taken"));
+            case "Device" -> StoredEntryMatcher.isCurrent(entry);
+            case "Observation" -> reading.severity() == Severity.CRITICAL || Alerts.isAlert(entry, context);
+            default -> false;
+        };
+    }
+
     /** Senders omit and regenerate ids, so an unmapped entry without a known id may be any entry of its kind. */
-    private static Set<String> findUncertain(List<ObjectNode> omitted, List<BodyMapper.LeftOutEntry> leftOut) {
+    private static Set<String> findUncertain(List<ObjectNode> omitted, CdaTranslation version) {
+        List<BodyMapper.LeftOutEntry> leftOut = version.leftOut();
         Set<JsonNode> known = omitted.stream()
                 .flatMap(entry -> entry.path("identifier").valueStream())
                 .collect(Collectors.toSet());
@@ -48,7 +86,8 @@ record OmittedEntries(List<ObjectNode> retractable, List<ObjectNode> corrected, 
         Set<String> types = leftOut.stream()
                 .filter(entry -> entry.identifiers().stream().noneMatch(known::contains))
                 .flatMap(entry -> entry.resourceTypes().stream())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        types.addAll(version.narrativeTypes());
         return omitted.stream()
                 .filter(entry -> types.contains(entry.path("resourceType").asText())
                         || entry.path("identifier").valueStream().anyMatch(identifiers::contains))

@@ -5,8 +5,8 @@ import static health.countersign.gateway.write.FhirJsonBuilder.object;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.write.FhirJsonBuilder;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,63 +22,68 @@ record SubstanceMapper(CdaTypeMapper types) {
     private static final String NO_VACCINE_ADMINISTERED = "998";
     private static final Pattern REFUSAL =
             Pattern.compile("(?i)declin|refus|object|contraindic|precaution|immune|immunity|out of stock|not given");
-    private static final Map<String, String> OBSERVED_STATUSES =
-            Map.of("55561003", "active", "421139008", "on-hold", "73425007", "completed", "392521001", "completed");
+    private static final String ANY_DRUG = "410942007";
     private static final Set<String> TIME_UNITS = Set.of("s", "min", "h", "d", "wk", "mo", "a");
-    private static final Map<String, String> STATUSES = Map.of(
-            "active",
-            "active",
-            "completed",
-            "completed",
-            "aborted",
-            "stopped",
-            "suspended",
-            "on-hold",
-            "held",
-            "on-hold");
 
     /**
      * Maps an intended medication to a MedicationRequest, and any other to a MedicationStatement. A negated medication
      * is always a statement, because many readers overlook {@code MedicationRequest.doNotPerform}.
      */
     MappingOutcome medication(ClinicalStatement medication) {
-        CdaElement element = medication.element();
-        ObjectNode drug = product(medication, CodeSystems.snomed("410942007", "Drug or medicament"));
+        ObjectNode drug = product(medication, CodeSystems.snomed(ANY_DRUG, "Drug or medicament"));
         if (drug.isEmpty()) {
             return MappingOutcome.unreadable("The entry does not name a drug.");
         }
-        CdaElement interval = element.all("effectiveTime")
+        CdaElement interval = interval(medication.element());
+        ObjectNode period = types.period(interval);
+        boolean request = medication.isIntended() && !medication.isNegated();
+        EntryStatus status = new MedicationStatusReader(types, medication, period)
+                .read(!drug.at("/coding/0/code").asText().equals(ANY_DRUG));
+        if (status.end().isEmpty()) {
+            // Readers would hide the medication after a doubtful end, which the uncertainty extension names instead.
+            period.remove("end");
+        }
+        ObjectNode resource = object(
+                "resourceType",
+                request ? "MedicationRequest" : "MedicationStatement",
+                "status",
+                !request && status.code().equals("cancelled") ? "not-taken" : status.code(),
+                "medicationCodeableConcept",
+                drug,
+                "reasonCode",
+                medication.reasons(types),
+                "note",
+                notes(medication, drug));
+        EntryStatus.withDoubt(resource, status.doubt());
+        return new MappingOutcome.Mapped(resource.setAll(
+                request ? orderDetails(medication, period) : statementDetails(medication, interval, period)));
+    }
+
+    private CdaElement interval(CdaElement medication) {
+        return medication
+                .all("effectiveTime")
                 .filter(time ->
                         !time.first("period").exists() && !time.first("event").exists())
                 .filter(time -> !types.period(time).isEmpty())
                 .findFirst()
                 .orElse(CdaElement.MISSING);
-        ObjectNode period = types.period(interval);
-        boolean request = medication.isIntended() && !medication.isNegated();
-        ObjectNode resource = object(
-                "resourceType", request ? "MedicationRequest" : "MedicationStatement",
-                "status", status(medication, period, request),
-                "medicationCodeableConcept", drug,
-                "reasonCode", medication.reasons(types),
-                "note", notes(medication, drug));
-        String authored = types.time(medication.author().first("time"));
-        if (request) {
-            return new MappingOutcome.Mapped(resource.setAll(object(
-                    "intent",
-                    "order",
-                    "authoredOn",
-                    authored,
-                    "requester",
-                    CdaTypeMapper.actor(medication.author().first("assignedAuthor")),
-                    "dosageInstruction",
-                    List.of(dosage(medication, period)))));
-        }
-        return new MappingOutcome.Mapped(resource.setAll(object(
+    }
+
+    private ObjectNode orderDetails(ClinicalStatement medication, ObjectNode period) {
+        return object(
+                "intent", "order",
+                "authoredOn", types.time(medication.author().first("time")),
+                "requester", CdaTypeMapper.actor(medication.author().first("assignedAuthor")),
+                "dosageInstruction", List.of(dosage(medication, period)));
+    }
+
+    private ObjectNode statementDetails(ClinicalStatement medication, CdaElement interval, ObjectNode period) {
+        return object(
                 "statusReason", List.of(object("text", medication.isIntended() ? "Not to be taken" : "")),
                 "effectiveDateTime", types.time(interval),
                 "effectivePeriod", types.time(interval).isEmpty() ? period : object(),
-                "dateAsserted", authored,
-                "dosage", List.of(dosage(medication, object())))));
+                "dateAsserted", types.time(medication.author().first("time")),
+                "dosage", List.of(dosage(medication, object())));
     }
 
     /** Returns the comments and the entry's inline text, which is where some systems state the dosage. */
@@ -90,40 +95,43 @@ record SubstanceMapper(CdaTypeMapper types) {
                 .toList();
     }
 
-    private String status(ClinicalStatement medication, ObjectNode period, boolean request) {
-        if (medication.isNegated()) {
-            return "not-taken";
+    /** Converts a dose or a rate. As an interval, it can state its one value in {@code center}. */
+    private ObjectNode amount(CdaElement quantity) {
+        ObjectNode amount = types.quantity(quantity);
+        return amount.isEmpty() ? types.quantity(quantity.first("center")) : amount;
+    }
+
+    private ObjectNode dose(CdaElement medication) {
+        ObjectNode dose = amount(medication.first("doseQuantity"));
+        CdaElement form = medication.first("administrationUnitCode");
+        if (!dose.isEmpty()
+                && !dose.has("unit")
+                && !form.attribute("displayName").isEmpty()) {
+            dose.put("unit", form.markMapped().attribute("displayName"));
         }
-        String status = medication.status();
-        if (status.equals("cancelled")) {
-            medication.element().first("statusCode").markMapped();
-            return request ? "cancelled" : "not-taken";
+        return dose;
+    }
+
+    /** Converts {@code maxDoseQuantity}. A maximum without a period could be per dose or per day, so it stays text. */
+    private ObjectNode maximum(CdaElement ratio) {
+        ObjectNode amount = types.quantity(ratio.first("numerator").exists() ? ratio.first("numerator") : ratio);
+        if (amount.isEmpty()) {
+            return amount;
         }
-        // Systems that mark every entry as completed state the real status in an observation.
-        String observed =
-                Set.of("", "completed").contains(status) ? medication.lookUpStatusObservation(OBSERVED_STATUSES) : "";
-        if (!observed.isEmpty()) {
-            return observed;
-        }
-        // Some systems mean by "completed" that the prescription was written, although the course is still running.
-        boolean running =
-                CdaTypeMapper.isBefore(types.documentTime(), period.path("end").asText());
-        return status.equals("completed") && running
-                ? "active"
-                : medication.element().first("statusCode").lookUp(STATUSES, "unknown");
+        ObjectNode period = types.quantity(ratio.first("denominator"));
+        String text = FhirJsonBuilder.joined(
+                " ",
+                "Maximum dose:",
+                amount.path("value").asText(),
+                amount.path("unit").asText());
+        return period.isEmpty()
+                ? object("additionalInstruction", List.of(object("text", text)))
+                : object("maxDosePerPeriod", object("numerator", amount, "denominator", period));
     }
 
     private ObjectNode dosage(ClinicalStatement medication, ObjectNode bounds) {
         CdaElement element = medication.element();
-        ObjectNode dose = types.quantity(element.first("doseQuantity"));
-        if (!dose.isEmpty()
-                && !dose.has("unit")
-                && !element.first("administrationUnitCode")
-                        .attribute("displayName")
-                        .isEmpty()) {
-            dose.put(
-                    "unit", element.first("administrationUnitCode").markMapped().attribute("displayName"));
-        }
+        ObjectNode dose = dose(element);
         ObjectNode repeat = element.all("effectiveTime")
                 .filter(time ->
                         time.first("period").exists() || time.first("event").exists())
@@ -133,7 +141,7 @@ record SubstanceMapper(CdaTypeMapper types) {
                 .orElseGet(() -> object());
         CdaElement condition = element.first("precondition/criterion/value");
         ObjectNode asNeededFor = types.codeable(condition);
-        return object(
+        ObjectNode dosage = object(
                 "text", texts(medication.related(FREE_TEXT_SIG)),
                 "patientInstruction", texts(medication.related(INSTRUCTION)),
                 "timing", object("repeat", repeat.setAll(object("boundsPeriod", bounds))),
@@ -148,7 +156,8 @@ record SubstanceMapper(CdaTypeMapper types) {
                                 "doseRange",
                                 dose.isEmpty() ? types.range(element.first("doseQuantity")) : object(),
                                 "rateQuantity",
-                                types.quantity(element.first("rateQuantity")))));
+                                amount(element.first("rateQuantity")))));
+        return dosage.setAll(maximum(element.first("maxDoseQuantity")));
     }
 
     /** Converts a periodic (PIVL_TS) or event-related (EIVL_TS) time to {@code Timing.repeat}. */
@@ -220,7 +229,7 @@ record SubstanceMapper(CdaTypeMapper types) {
                 "route",
                 types.codeable(element.first("routeCode")),
                 "doseQuantity",
-                types.quantity(element.first("doseQuantity")),
+                amount(element.first("doseQuantity")),
                 "performer",
                 CdaTypeMapper.performers(element),
                 "reasonCode",

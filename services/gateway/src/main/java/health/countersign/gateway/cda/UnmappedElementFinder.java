@@ -51,6 +51,7 @@ final class UnmappedElementFinder {
 
     private final CdaTypeMapper types;
     private final Map<CdaElement, Scope> scopes = new HashMap<>();
+    private final List<CdaElement> found = new ArrayList<>();
     private final Set<CdaElement> leftOut = new HashSet<>();
     private final Map<String, Map<String, Integer>> countsByLabel = new TreeMap<>();
 
@@ -90,6 +91,11 @@ final class UnmappedElementFinder {
                 .toList();
     }
 
+    /** Returns the unmapped elements that {@link #warnings} has counted. */
+    List<CdaElement> found() {
+        return found;
+    }
+
     private static String describe(Map<String, Integer> counts) {
         return counts.entrySet().stream()
                         .limit(MAX_PATHS)
@@ -117,6 +123,7 @@ final class UnmappedElementFinder {
             partlyMapped |= findings.partlyMapped();
         }
         if (partlyMapped) {
+            found.addAll(unmapped);
             unmapped.forEach(each -> countsByLabel
                     .computeIfAbsent(scope.label(), key -> new TreeMap<>())
                     .merge(path(each), 1, Integer::sum));

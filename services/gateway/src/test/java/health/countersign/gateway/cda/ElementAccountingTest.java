@@ -1,13 +1,11 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.cda.ExampleDocuments.document;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.processes.SampleDataLocator;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +20,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.transform.Transformer;
 import javax.xml.transform.TransformerException;
 import javax.xml.transform.TransformerFactory;
@@ -56,21 +53,11 @@ class ElementAccountingTest {
             for (Path file : files.filter(each -> each.toString().endsWith(".xml"))
                     .sorted()
                     .toList()) {
-                checkDocument(parse(file));
+                checkDocument(ExampleDocuments.parseSample(file));
             }
         }
         assertThat(tried).hasSizeGreaterThan(1_000);
         assertThat(failures).isEmpty();
-    }
-
-    /** Parses a document, or wraps a section in one. The patient gets an identifier, which some samples lack. */
-    private static Document parse(Path file) throws Exception {
-        String xml = XmlDecoder.decode(Files.readAllBytes(file)).replaceAll("<\\?.*?\\?>", "");
-        String whole = (xml.contains("<ClinicalDocument") ? xml : document("", xml))
-                .replaceFirst("<patientRole[^>]*>", "$0<id root='2.999.2' extension='P2'/>");
-        return DocumentBuilderFactory.newDefaultNSInstance()
-                .newDocumentBuilder()
-                .parse(new ByteArrayInputStream(whole.getBytes(UTF_8)));
     }
 
     /** Checks the header and each entry separately, so that the warning about one cannot cover another. */

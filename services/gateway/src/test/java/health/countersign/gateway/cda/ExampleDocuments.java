@@ -1,7 +1,14 @@
 package health.countersign.gateway.cda;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.write.ResourceUpdate;
+import java.io.ByteArrayInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.w3c.dom.Document;
 
 /** Builds small C-CDA documents about the test patient Anna Weber. */
 public final class ExampleDocuments {
@@ -28,6 +35,16 @@ public final class ExampleDocuments {
                   </patientRole></recordTarget>
                   <component><structuredBody><component><section>%s</section></component></structuredBody></component>
                 </ClinicalDocument>""".formatted(header, section);
+    }
+
+    /** Parses a document, or wraps a section in one. The patient gets an identifier, which some samples lack. */
+    static Document parseSample(Path file) throws Exception {
+        String xml = XmlDecoder.decode(Files.readAllBytes(file)).replaceAll("<\\?.*?\\?>", "");
+        String whole = (xml.contains("<ClinicalDocument") ? xml : document("", xml))
+                .replaceFirst("<patientRole[^>]*>", "$0<id root='2.999.2' extension='P2'/>");
+        return DocumentBuilderFactory.newDefaultNSInstance()
+                .newDocumentBuilder()
+                .parse(new ByteArrayInputStream(whole.getBytes(UTF_8)));
     }
 
     /** Returns the resource that an update creates, with a valid reference in place of each temporary one. */
@@ -81,6 +98,34 @@ public final class ExampleDocuments {
                 attributes,
                 content + "<consumable><manufacturedProduct><manufacturedMaterial>" + snomed("code", "1", "Product")
                         + "</manufacturedMaterial></manufacturedProduct></consumable>");
+    }
+
+    /** Returns an {@code effectiveTime}. An empty end has a null flavor. */
+    public static String period(String start, String end) {
+        return "<effectiveTime><low value='%s'/><high %s/></effectiveTime>"
+                .formatted(start, end.isEmpty() ? "nullFlavor='UNK'" : "value='" + end + "'");
+    }
+
+    public static String status(String code) {
+        return "<statusCode code='" + code + "'/>";
+    }
+
+    public static String id(String extension) {
+        return "<id root='2.999.8' extension='" + extension + "'/>";
+    }
+
+    public static String reaction(String code, String display) {
+        return related(act("observation", 9, "", snomed("value", code, display)));
+    }
+
+    public static String medication(String drug, String content) {
+        return substance(16, "", content).replace(snomed("code", "1", "Product"), snomed("code", drug, drug));
+    }
+
+    /** Returns an allergy in a concern act, with further content in its observation. */
+    public static String allergy(String attributes, String substance, String content) {
+        return allergy(attributes, snomed("code", substance, substance))
+                .replace("<participant>", content + "<participant>");
     }
 
     public static String measurement(int template, String loinc, String value) {

@@ -13,68 +13,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Sends CDA documents to a gateway, which writes them with the same patient writer as HL7 v2 messages. */
-class CdaDeliveryTest {
+class CdaDeliveryTest extends CdaDeliveryTestBase {
     private static final String ASTHMA = problem("", "195967001", "Asthma");
     private static final String CANCER = problem("", "363346000", "Cancer");
-
-    private GatewayFixture fixture;
-
-    @BeforeEach
-    void start(@TempDir Path directory) throws IOException {
-        fixture = new GatewayFixture(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        fixture.stop();
-        fixture.vertx.close().await();
-    }
-
-    /** Sends a document, and returns the gateway's report once the document is delivered or refused. */
-    private JsonNode send(String xml) {
-        return send(xml, "");
-    }
-
-    private JsonNode send(String xml, String query) {
-        HttpResponse<String> response = fixture.http("POST", "/v1/documents" + query, xml);
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        String path = "/v1/messages/"
-                + StubService.json(response.body()).path("message").asText();
-        return GatewayFixture.await()
-                .atMost(GatewayFixture.TIMEOUT)
-                .until(
-                        () -> StubService.json(fixture.http("GET", path, "").body()),
-                        report -> report.path("state").asText().matches("delivered|refused"));
-    }
-
-    private void deliver(String xml) {
-        JsonNode report = send(xml);
-        assertThat(report.path("state").asText()).as(report.toString()).isEqualTo("delivered");
-    }
-
-    private List<String> stored(String type, String pointer) {
-        return fixture.service.of("P1", type).stream()
-                .map(resource -> resource.at(pointer).asText())
-                .toList();
-    }
-
-    private static String version(int number) {
-        return "<setId root='2.999.6' extension='S'/><versionNumber value='" + number + "'/>";
-    }
 
     @Test
     void entriesNameTheirDocumentAndAreWrittenOnce() {
@@ -282,7 +232,7 @@ class CdaDeliveryTest {
         deliver(document(version(2), result.replace("completed", "active")));
         assertThat(stored("Observation", "/status")).containsExactly("final");
         assertThat(stored("AllergyIntolerance", "/clinicalStatus/coding/0/code"))
-                .containsExactly("inactive");
+                .containsExactly("active");
         deliver(document(version(3), result.replace("<observation", "<observation " + NEGATED)));
         assertThat(stored("Observation", "/status")).containsExactly("entered-in-error");
     }
