@@ -1,4 +1,4 @@
-// The dialogs in which a user reads, corrects, resends and discards a gateway message.
+// The dialogs in which a user reads, corrects, resends, assigns and discards a gateway message.
 
 import { saveFile } from '../download/save.js';
 import { el } from '../element.js';
@@ -6,6 +6,7 @@ import { button, dialog, quiet } from '../parts.js';
 import { mayCorrect } from '../permissions.js';
 import { sleep } from '../server.js';
 import { words as shared } from '../words.js';
+import { assignmentForm } from './assignment.js';
 import { editableMessage } from './message-text.js';
 import { problemNotice } from './paged-list.js';
 import { words } from './words.js';
@@ -27,6 +28,7 @@ import { words } from './words.js';
  * @property {string[]} [warnings]
  * @property {string[]} [attention] the warnings that a person should look at
  * @property {boolean} [needsReview]
+ * @property {boolean} [assignable] whether the message is a document that waits for a user to choose its patient
  * @property {string} [reason]
  * @property {string} [withheld]
  * @property {string} [heldBackBy]
@@ -78,17 +80,15 @@ function correctionFields(bytes, mayWrite) {
 }
 
 /**
- * Resends a message, and shows in `status` how its delivery ended.
+ * Waits for a queued message, and shows in `status` how its delivery ended.
  *
  * @param {string} path
- * @param {Blob | undefined} correction
+ * @param {Response} response the response to the request that queued the message
  * @param {Context} context
  * @param {HTMLElement} status
  * @returns {Promise<boolean>} whether the message was delivered
  */
-async function resend(path, correction, { server }, status) {
-  status.replaceChildren(el('p', { role: 'status' }, words.resending));
-  const response = await server.send(`${path}/resend`, { method: 'POST', body: correction });
+async function showDelivery(path, response, { server }, status) {
   /** @type {Message} */
   let message = await response.json();
   const isPending = () => ['queued', 'waiting'].includes(message.state);
@@ -131,14 +131,24 @@ export async function openMessage(message, context, refresh) {
     try {
       // After an earlier correction, an unchanged text differs from what the gateway has stored.
       stored = correction ?? (stored && new Blob([bytes]));
-      send.disabled = await resend(path, stored, context, status);
+      status.replaceChildren(el('p', { role: 'status' }, words.resending));
+      send.disabled = await showDelivery(path, await context.server.send(`${path}/resend`, { method: 'POST', body: stored }), context, status);
       reason.replaceChildren();
     } catch (problem) {
       status.replaceChildren(problemNotice(problem));
       send.disabled = false;
     }
   };
-  const box = dialog(messageTitle(message), el('form', { class: 'worklists message', onsubmit: submit }, reason, fields, status,
+  const assign = async (/** @type {URLSearchParams} */ query) => {
+    close.focus();
+    const response = await context.server.send(`${path}/assign?${query}`, { method: 'POST' });
+    box.onclose = refresh;
+    send.disabled = true;
+    reason.replaceChildren();
+    status.replaceChildren(el('p', { role: 'status' }, shared.wait));
+    send.disabled = await showDelivery(path, response, context, status);
+  };
+  const box = dialog(messageTitle(message), mayWrite && message.assignable && assignmentForm(context, assign), el('form', { class: 'worklists message', onsubmit: submit }, reason, fields, status,
     el('p', { class: 'buttons' }, mayWrite && send, button(words.download, () => download(message, bytes)), close)));
 }
 

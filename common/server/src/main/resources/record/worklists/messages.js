@@ -61,11 +61,12 @@ function item(message, context, refresh) {
   });
   const mayWrite = mayCorrect(context.claims);
   const mayChange = mayWrite && message.state !== 'delivered';
+  const changeLabel = message.assignable ? words.assignOrCorrect : words.correctAndResend;
   const review = () => context.server.send(`${MESSAGES_PATH}/${message.id}/review`, { method: 'POST' }).then(refresh);
   return el('li', {}, el('h2', {}, messageTitle(message), ' ', el('span', { class: `label ${message.state}` }, words.messageStates[message.state])),
     el('small', {}, [words.received(formatInstant(message.received)), message.format, ...patientIdentifiers(message)].join(' · ')),
     messageReason(message), warningsOf(message),
-    el('p', { class: 'buttons' }, !message.erased && action(mayChange ? words.correctAndResend : words.viewMessage, () => openMessage(message, context, refresh)),
+    el('p', { class: 'buttons' }, !message.erased && action(mayChange ? changeLabel : words.viewMessage, () => openMessage(message, context, refresh)),
       mayChange && button(words.discard, () => confirmDiscard(message, context, refresh)),
       mayWrite && message.needsReview && !message.withheld && action(words.markReviewed, review),
       !message.erased && action(words.findRecord, () => findRecords(message, context))),

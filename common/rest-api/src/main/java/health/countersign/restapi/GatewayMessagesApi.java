@@ -34,6 +34,7 @@ record GatewayMessagesApi(LocalMember self, GatewayClient gateway) {
         router.get(PATH + "/:id/patients").handler(context -> handle(context, this::patients));
         router.post(PATH + "/:id/resend").handler(context -> handle(context, this::resend));
         router.post(PATH + "/:id/review").handler(context -> handle(context, this::review));
+        router.post(PATH + "/:id/assign").handler(context -> handle(context, this::assign));
     }
 
     private void handle(RoutingContext context, Function<RoutingContext, Future<ApiResponse>> route) {
@@ -82,6 +83,15 @@ record GatewayMessagesApi(LocalMember self, GatewayClient gateway) {
 
     private Future<ApiResponse> review(RoutingContext context) {
         return forward(context, messagePath(context) + "/review");
+    }
+
+    private Future<ApiResponse> assign(RoutingContext context) {
+        String patient = RequestParameterParser.matching(
+                        context, "patient", "the id of a Patient", "[A-Za-z0-9.-]{1,64}")
+                .orElseThrow(() -> Problems.malformed("The parameter 'patient' is required."));
+        String confirm = RequestParameterParser.matching(context, "confirm", "true or false", "true|false")
+                .orElse("false");
+        return forward(context, messagePath(context) + "/assign?patient=" + patient + "&confirm=" + confirm);
     }
 
     private static String messagePath(RoutingContext context) {

@@ -450,6 +450,46 @@ paths:
         "502": {$ref: "#/components/responses/GatewayFailure"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/gateway/messages/{id}/assign:
+    parameters: [$ref: "#/components/parameters/Message"]
+    post:
+      operationId: assignGatewayMessage
+      tags: [Gateway]
+      summary: Assign a held document to a patient
+      description: Queues a C-CDA document that is `assignable`, and names the caller and the patient in its `history`.
+      security: [{token: ["cards:write"]}]
+      parameters:
+        - name: patient
+          in: query
+          required: true
+          description: The id of the Patient resource.
+          schema: {type: string, pattern: '^[A-Za-z0-9.-]{1,64}$'}
+        - name: confirm
+          in: query
+          description: Whether to assign the document although its name, birth date or sex differs from the patient's.
+          schema: {type: string, enum: ["true", "false"], default: "false"}
+      responses:
+        "202":
+          description: The document is queued.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, state]
+                properties: {id: {type: string}, state: {type: string}}
+        "409":
+          description: "`not-assignable`: the message is not held. `patient-differs`: the assignment needs `confirm`."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "422":
+          description: "`patient-not-assignable`: the Patient does not exist, or none of its identifiers leads to it."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/GatewayNotFound"}
+        "502": {$ref: "#/components/responses/GatewayFailure"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/gateway/messages/{id}/review:
     parameters: [$ref: "#/components/parameters/Message"]
     post:

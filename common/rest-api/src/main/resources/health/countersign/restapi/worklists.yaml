@@ -34,6 +34,7 @@ GatewayMessage:
     warnings: {type: array, items: {type: string}, description: "All warnings, including routine notes."}
     attention: {type: array, items: {type: string}, description: The warnings that a person should look at.}
     needsReview: {type: boolean, description: Present if the message is delivered and nobody has reviewed those warnings.}
+    assignable: {type: boolean, description: Present if the message is a document that a person can assign to a patient.}
     heldBackBy: {type: string, description: The id of an earlier message that blocks this one.}
     withheld: {type: string, description: Present if patient data is omitted because the read could not be audited.}
     history:
@@ -44,6 +45,7 @@ GatewayMessage:
           at: {type: string, format: date-time}
           action: {type: string}
           by: {type: string}
+          patient: {type: string, description: The id of the Patient to which the document was assigned.}
 
 GatewayMessagePatients:
   description: The patients that a message is about.

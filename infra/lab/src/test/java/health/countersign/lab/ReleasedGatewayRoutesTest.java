@@ -1,5 +1,6 @@
 package health.countersign.lab;
 
+import health.countersign.gateway.cda.DocumentAssignmentApi;
 import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.x12.ClaimAndRemittanceApi;
@@ -24,6 +25,7 @@ class ReleasedGatewayRoutesTest {
         new PayerApi(null, null, null).mount(router);
         new EligibilityApi(null, null).mount(router);
         new DocumentsApi(null, null).mount(router);
+        new DocumentAssignmentApi(null, null, null).mount(router);
 
         ReleasedApiBaseline.check("routes-gateway.txt", ApiRouteLister.mounted(router));
     }

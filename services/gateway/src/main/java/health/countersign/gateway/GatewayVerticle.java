@@ -1,6 +1,7 @@
 package health.countersign.gateway;
 
 import health.countersign.gateway.cda.CdaDocumentHandler;
+import health.countersign.gateway.cda.DocumentAssignmentApi;
 import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.delivery.DeliveryScheduler;
 import health.countersign.gateway.delivery.MemberServiceConnection;
@@ -101,6 +102,7 @@ public final class GatewayVerticle extends VerticleBase {
         MessageReadAuditor auditor =
                 new MessageReadAuditor(service, receiver, settings.auth().privacy());
         new MessagesApi(settings.organization(), journal, receiver, service, auditor).mount(router);
+        new DocumentAssignmentApi(settings.organization(), receiver, service.fhir()).mount(router);
         X12Endpoints x12 = createX12Endpoints(journal, service);
         x12.mount(router, auditor);
         formats.addAll(x12.formats());

@@ -130,6 +130,9 @@ public final class MemberAccessMatrix {
         rows.put("GET " + messages + "/:id/patients", () -> expectOwn(HttpMethod.GET, messages + "/0/patients", 404));
         rows.put("POST " + messages + "/:id/resend", () -> expectOwn(HttpMethod.POST, messages + "/0/resend", 404));
         rows.put("POST " + messages + "/:id/review", () -> expectOwn(HttpMethod.POST, messages + "/0/review", 404));
+        rows.put(
+                "POST " + messages + "/:id/assign",
+                () -> expectOwn(HttpMethod.POST, messages + "/0/assign?patient=0", 404));
     }
 
     private void addCitations() {

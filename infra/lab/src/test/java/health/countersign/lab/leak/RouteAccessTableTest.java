@@ -9,6 +9,7 @@ import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.FhirSettings;
+import health.countersign.gateway.cda.DocumentAssignmentApi;
 import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.x12.ClaimAndRemittanceApi;
@@ -87,6 +88,7 @@ class RouteAccessTableTest {
         new PayerApi(null, null, null).mount(router);
         new EligibilityApi(null, null).mount(router);
         new DocumentsApi(null, null).mount(router);
+        new DocumentAssignmentApi(null, null, null).mount(router);
 
         assertThat(routes(Service.GATEWAY)).containsExactlyInAnyOrderElementsOf(ApiRouteLister.mounted(router));
     }

@@ -112,6 +112,28 @@ class WorkListsIT {
     }
 
     @Test
+    void clerkAssignsDocumentWithoutIdentifier() throws Exception {
+        register("4718");
+        call(gateways.api(HOSPITAL).resolve("/v1/documents"), HOSPITAL, "POST", """
+                <ClinicalDocument xmlns="urn:hl7-org:v3"><id root="2.999.5" extension="LETTER-1"/>
+                <recordTarget><patientRole><patient><birthTime value="19510708"/></patient></patientRole></recordTarget>
+                </ClinicalDocument>""");
+        eventually(() -> messages("list").is(ExitCode.OK, "patient-unidentified"));
+        open(HOSPITAL, "messages");
+
+        click("Assign or correct");
+        page.getByLabel("Name, date of birth or identifier").fill("4718");
+        click("Find patient");
+        page.getByText("Assign to Ann Weber").click();
+        assertThat(page.locator("dialog")).containsText("The birth dates differ.");
+        checkAccessibility("assignment");
+        page.getByText("This is the same person.").click();
+
+        assertThat(page.locator("dialog")).containsText("The message was delivered.");
+        assertThat(page.getByText("Find patient")).isHidden();
+    }
+
+    @Test
     void pagesThroughManyMessagesAndDiscardsOne() throws Exception {
         send(
                 OTHER,

@@ -13,6 +13,7 @@ import health.countersign.gateway.journal.DeliveryMode;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
+import health.countersign.gateway.journal.SensitiveMessageDetails;
 import health.countersign.gateway.journal.UndeliveredReason;
 import health.countersign.gateway.write.PatientResourceUpdates;
 import io.vertx.core.Future;
@@ -78,7 +79,8 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
         }
     }
 
-    private static ParseResult accept(Buffer sent, CdaTranslation translation) {
+    /** Returns the journal's description of a translated document. */
+    static ParsedIncomingMessage describe(Buffer sent, CdaTranslation translation) {
         Set<String> patients = new PatientResourceUpdates(
                         translation.patient(), PatientResourceUpdates.Role.MENTIONS, List.of())
                 .lookupIdentifiers().stream()
@@ -93,6 +95,10 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
                 .map(id -> id.replaceFirst("^urn:(oid|uuid):", ""))
                 .filter(id -> !id.isEmpty() && id.length() <= MAX_NUMBER_LENGTH)
                 .toList();
+        return new ParsedIncomingMessage(sent, TYPE, numbers, patients, Optional.empty(), translation.allWarnings());
+    }
+
+    private static ParseResult accept(Buffer sent, CdaTranslation translation) {
         ObjectNode report = FhirServer.JSON.createObjectNode();
         report.set("mapped", FhirServer.JSON.valueToTree(translation.mapped()));
         ArrayNode leftOut = report.putArray("leftOut");
@@ -104,9 +110,7 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
                 translation.attention().stream().map(MessageWarning::text).toList();
         Stream.concat(attention.stream(), translation.warnings().stream()).forEach(report.putArray("warnings")::add);
         attention.forEach(report.putArray("attention")::add);
-        return acknowledged(
-                new ParsedIncomingMessage(sent, TYPE, numbers, patients, Optional.empty(), translation.allWarnings()),
-                report);
+        return acknowledged(describe(sent, translation), report);
     }
 
     private static ParseResult reject(Buffer sent, String reason) {
@@ -130,22 +134,39 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
     @Override
     public Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
         return vertx.executeBlocking(() -> translate(content), false)
-                .compose(translation -> switch (DeliveryMode.of(message)) {
-                    case NORMAL -> writer(fhir, translation).run();
-                    case NEW_REGISTRATION ->
-                        writer(fhir.forNewRegistration(), translation).run();
-                    case DUPLICATE -> writer(fhir, translation).checkDuplicate();
-                })
+                .compose(translation -> message.details()
+                        .flatMap(SensitiveMessageDetails::assignedPatient)
+                        .map(patient -> deliverTo(patient, message, translation, fhir))
+                        .orElseGet(() -> write(message, translation, fhir)))
                 .recover(failure -> failure instanceof InvalidDocumentException invalid
                         ? Future.succeededFuture(DeliveryResult.refused(invalid.getMessage()))
                         : Future.failedFuture(failure));
+    }
+
+    private Future<DeliveryResult> deliverTo(
+            String patient, JournalEntry message, CdaTranslation translation, FhirServer fhir) {
+        return new AssignedPatientFinder(fhir, organization.value())
+                .find(patient)
+                .compose(found -> found.map(assigned -> write(message, translation.withPatient(assigned), fhir))
+                        .orElseGet(() -> Future.succeededFuture(
+                                DocumentWriter.unidentified(UndeliveredReason.PATIENT_UNIDENTIFIED
+                                        + ": The patient to whom the document was assigned can no longer be found."))));
+    }
+
+    private Future<DeliveryResult> write(JournalEntry message, CdaTranslation translation, FhirServer fhir) {
+        return switch (DeliveryMode.of(message)) {
+            case NORMAL -> writer(fhir, translation).run();
+            case NEW_REGISTRATION ->
+                writer(fhir.forNewRegistration(), translation).run();
+            case DUPLICATE -> writer(fhir, translation).checkDuplicate();
+        };
     }
 
     private DocumentWriter writer(FhirServer fhir, CdaTranslation translation) {
         return new DocumentWriter(vertx, fhir, translation, organization.value());
     }
 
-    private CdaTranslation translate(Buffer content) {
+    CdaTranslation translate(Buffer content) {
         return CdaTranslation.of(content.getBytes(), ZoneId.of(settings.timeZone()), organization.value());
     }
 }

@@ -41,7 +41,7 @@ record CdaTranslation(
     /**
      * Translates a document.
      *
-     * @throws InvalidDocumentException if the document cannot be read, or does not identify one patient
+     * @throws InvalidDocumentException if the document cannot be read, or is not about one patient
      */
     static CdaTranslation of(byte[] bytes, ZoneId zone, String organization) {
         CdaParser.Document parsed = CdaParser.parse(bytes);
@@ -110,6 +110,12 @@ record CdaTranslation(
                 attention,
                 narrativeTypes,
                 custodians);
+    }
+
+    /** Returns a translation that is written to another Patient. */
+    CdaTranslation withPatient(ResourceUpdate assigned) {
+        return new CdaTranslation(
+                assigned, document, visit, groups, mapped, leftOut, warnings, attention, narrativeTypes, custodians);
     }
 
     /** Returns the warnings of both kinds, followed by the number of left-out entries for each kind and reason. */

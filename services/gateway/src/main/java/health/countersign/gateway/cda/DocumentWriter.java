@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.gateway.journal.UndeliveredReason;
 import health.countersign.gateway.write.EntryOwnership;
 import health.countersign.gateway.write.ListedEntryStatus;
 import health.countersign.gateway.write.PatientDataWriter;
@@ -41,10 +42,13 @@ record DocumentWriter(Vertx vertx, FhirServer fhir, CdaTranslation translation, 
     private static final String OMITTED = "because this version of the document no longer lists them";
 
     Future<DeliveryResult> run() {
+        if (translation.patient().identifiers().isEmpty()) {
+            return Future.succeededFuture(
+                    unidentified(UndeliveredReason.PATIENT_UNIDENTIFIED + ": The document has no patient identifier."));
+        }
         return writer(List.of()).find().compose(match -> {
             if (match.conflict().isPresent()) {
-                return Future.succeededFuture(
-                        DeliveryResult.refused(match.conflict().get()).nonBlocking());
+                return Future.succeededFuture(unidentified(match.conflict().get()));
             }
             String patient =
                     match.patient().map(found -> found.path("id").asText()).orElse("");
@@ -57,7 +61,20 @@ record DocumentWriter(Vertx vertx, FhirServer fhir, CdaTranslation translation, 
 
     /** Checks that a document that was delivered earlier has not been erased since. Nothing is written. */
     Future<DeliveryResult> checkDuplicate() {
-        return writer(List.of()).find().compose(match -> checkErased(match, List.of()));
+        return translation.patient().identifiers().isEmpty()
+                ? run()
+                : writer(List.of()).find().compose(match -> checkErased(match, List.of()));
+    }
+
+    /** Returns the refusal that holds a document until a person assigns it to a patient. */
+    static DeliveryResult unidentified(String reason) {
+        return new DeliveryResult(
+                MessageState.REFUSED,
+                reason + " If you know the patient, you can assign the document to that patient's record.",
+                List.of(),
+                Set.of(UndeliveredReason.PATIENT_UNIDENTIFIED),
+                false,
+                List.of());
     }
 
     /** Checks the original and the given entries. A refusal does not hold back later messages about new care. */

@@ -33,7 +33,7 @@ record PatientMapper(CdaTypeMapper types, String organization) {
     /**
      * Returns the update that creates the Patient.
      *
-     * @throws InvalidDocumentException unless the document is about exactly one patient, who has an identifier
+     * @throws InvalidDocumentException unless the document is about exactly one patient
      */
     ResourceUpdate map(CdaElement document) {
         requireOnePerson(document);
@@ -95,7 +95,7 @@ record PatientMapper(CdaTypeMapper types, String organization) {
 
     /** Returns the identifiers, each with a system. Record numbers come first, and placeholders last. */
     private List<ObjectNode> identifiers(CdaElement document) {
-        List<ObjectNode> identifiers = document.all("recordTarget/patientRole/id")
+        return document.all("recordTarget/patientRole/id")
                 .map(this::identifier)
                 .filter(id -> !id.isEmpty())
                 .distinct()
@@ -103,11 +103,6 @@ record PatientMapper(CdaTypeMapper types, String organization) {
                                 id.path("system").asText(), id.path("value").asText()))
                         .thenComparing(id -> id.has("type")))
                 .toList();
-        if (identifiers.isEmpty()) {
-            throw new InvalidDocumentException(
-                    "The patient has no identifier. Give recordTarget/patientRole an id with a root and an extension.");
-        }
-        return identifiers;
     }
 
     private ObjectNode identifier(CdaElement id) {

@@ -93,6 +93,13 @@ public record MessageReceiver(
         });
     }
 
+    /** Queues a held message for the Patient to which a user has assigned it. See {@link Journal#assign}. */
+    public Future<Optional<JournalEntry>> assign(
+            JournalEntry message, ParsedIncomingMessage assigned, String patient, boolean confirmed, String by) {
+        return exclusively(message, current -> journal.assign(current.id(), assigned, patient, confirmed, by))
+                .onSuccess(queued -> scheduler.poll());
+    }
+
     /**
      * Withdraws a message's undecided changes and erases the message, after any delivery attempt in flight has
      * finished. The message is erased only if the result is {@link WithdrawalResult.Withdrawn}.

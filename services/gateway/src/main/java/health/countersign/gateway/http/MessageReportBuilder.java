@@ -34,7 +34,11 @@ record MessageReportBuilder(Journal journal, MemberServiceConnection service, bo
         // Omit the error codes from the report, because the text that explains the failed delivery already includes
         // them. Likewise, the warnings include those about entries that were not stored.
         report.remove(List.of("codes", "notStored"));
+        if (message.isAssignable()) {
+            report.put("assignable", true);
+        }
         if (!withPatientData) {
+            report.path("history").forEach(step -> ((ObjectNode) step).remove("patient"));
             report.remove(PATIENT_DATA)
                     .put(
                             "withheld",

@@ -289,8 +289,10 @@ public final class Journal {
                 .filter(message -> message.state() != MessageState.DELIVERED)
                 .flatMap(message -> message.details()
                         .map(details -> correction
-                                .map(incomingMessage ->
-                                        correct(message, incomingMessage, details.with(step("corrected", by))))
+                                .map(incomingMessage -> correct(
+                                        message,
+                                        incomingMessage,
+                                        details.with(step(SensitiveMessageDetails.CORRECTED, by))))
                                 .orElseGet(() -> messages.save(
                                         message,
                                         MessageState.QUEUED,
@@ -298,6 +300,23 @@ public final class Journal {
                                                 .with(step("resent", by)),
                                         0,
                                         Duration.ZERO)))));
+    }
+
+    /**
+     * Records that a user has assigned a held message to a Patient, and queues the message. Returns empty if the
+     * message is not {@linkplain JournalEntry#isAssignable assignable}.
+     *
+     * @param assigned the unchanged content, with the identifier of that Patient
+     * @param confirmed whether the user confirmed the assignment although the demographics differ
+     */
+    public Future<Optional<JournalEntry>> assign(
+            String id, ParsedIncomingMessage assigned, String patient, boolean confirmed, String by) {
+        SensitiveMessageDetails.Step step = new SensitiveMessageDetails.Step(
+                clock.instant().toString(), confirmed ? "assigned-despite-mismatch" : "assigned", by, patient);
+        return write(() -> messages.find(id)
+                .filter(JournalEntry::isAssignable)
+                .map(message -> correct(
+                        message, assigned, message.details().orElseThrow().with(step))));
     }
 
     private JournalEntry correct(
@@ -385,7 +404,7 @@ public final class Journal {
     }
 
     private SensitiveMessageDetails.Step step(String action, String by) {
-        return new SensitiveMessageDetails.Step(clock.instant().toString(), action, by);
+        return new SensitiveMessageDetails.Step(clock.instant().toString(), action, by, "");
     }
 
     private <T> Future<T> write(Supplier<T> work) {

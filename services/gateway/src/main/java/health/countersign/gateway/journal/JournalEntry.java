@@ -23,6 +23,14 @@ public record JournalEntry(
         int tries,
         Optional<SensitiveMessageDetails> details) {
 
+    /** Returns whether the message is held until a person assigns it to a patient, and has written nothing. */
+    public boolean isAssignable() {
+        return state == MessageState.REFUSED
+                && details.filter(held -> held.entries().isEmpty())
+                        .filter(held -> held.codes().contains(UndeliveredReason.PATIENT_UNIDENTIFIED))
+                        .isPresent();
+    }
+
     /** Returns the message's control numbers, or an empty list once the message is erased. */
     public List<String> numbers() {
         return details.map(SensitiveMessageDetails::numbers).orElse(List.of());

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param entries the FHIR resource versions that the message wrote or found already stored, as {@code
  *     Type/id/_history/change}
  * @param history the last hundred actions that users performed on the message: sending, reading, correcting,
- *     resending or reviewing it
+ *     resending, assigning or reviewing it
  * @param warnings a description of each part of the message that the gateway does not deliver. Messages that were
  *     stored by release 0.3.0 lack this field.
  * @param attention the warnings that a person should look at. Messages that were stored by release 0.4.0 or earlier
@@ -36,6 +36,7 @@ public record SensitiveMessageDetails(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> attention,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MessageWarning> notStored) {
     static final String READ = "read";
+    static final String CORRECTED = "corrected";
     static final String REVIEWED = "reviewed";
 
     private static final int MAX_STEPS = 100;
@@ -52,8 +53,30 @@ public record SensitiveMessageDetails(
         history = List.copyOf(history.subList(Math.max(0, history.size() - MAX_STEPS), history.size()));
     }
 
-    /** An action that a user performed on a message. {@code by} is the subject of the user's token. */
-    public record Step(String at, String action, String by) {}
+    /**
+     * An action that a user performed on a message.
+     *
+     * @param by the subject of the user's token
+     * @param patient the id of the Patient to which the user assigned the message; empty for any other action
+     */
+    public record Step(
+            String at,
+            String action,
+            String by,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String patient) {
+        public Step {
+            patient = patient == null ? "" : patient;
+        }
+    }
+
+    /** Returns the id of the Patient to which a user has assigned the message, unless it was corrected since. */
+    public Optional<String> assignedPatient() {
+        return history.stream()
+                .filter(step -> !step.patient().isEmpty() || step.action().equals(CORRECTED))
+                .reduce((earlier, later) -> later)
+                .map(Step::patient)
+                .filter(patient -> !patient.isEmpty());
+    }
 
     /** Returns the distinct ids of the changes in {@link #entries}. */
     public List<String> changes() {

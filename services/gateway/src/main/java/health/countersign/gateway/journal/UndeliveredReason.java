@@ -12,6 +12,9 @@ import java.util.Set;
 public record UndeliveredReason(String text, Set<String> codes) {
     public static final UndeliveredReason NONE = of("");
 
+    /** The code of a document whose patient identifier is missing, is a placeholder or belongs to another person. */
+    public static final String PATIENT_UNIDENTIFIED = "patient-unidentified";
+
     public UndeliveredReason {
         codes = Set.copyOf(codes);
     }

@@ -116,13 +116,17 @@ class CdaTranslationTest {
                         document("", "<entry/>".repeat(BodyMapper.MAX_ENTRIES + 1)),
                         "20,000 entries",
                         document("<recordTarget><patientRole/></recordTarget>", ""),
-                        "but it has 2",
-                        PLAIN.replace("root=\"2.999.1\" extension=\"P1\"", "root='2.16.840.1.113883.4.1'"),
-                        "has no identifier")
+                        "but it has 2")
                 .forEach((xml, reason) -> assertThatThrownBy(() -> translate(xml))
                         .isInstanceOf(InvalidDocumentException.class)
                         .hasMessageContaining(reason));
         assertThatThrownBy(() -> translate(PLAIN.getBytes(ISO_8859_1))).hasMessageContaining("not valid UTF-8");
+    }
+
+    @Test
+    void registryWithoutANumberIsNoPatientIdentifier() {
+        String xml = PLAIN.replace("root=\"2.999.1\" extension=\"P1\"", "root='2.16.840.1.113883.4.1'");
+        assertThat(translate(xml).patient().identifiers()).isEmpty();
     }
 
     @Test

@@ -34,8 +34,11 @@ abstract class CdaDeliveryTestBase {
     JsonNode send(String xml, String query) {
         HttpResponse<String> response = fixture.http("POST", "/v1/documents" + query, xml);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        String path = "/v1/messages/"
-                + StubService.json(response.body()).path("message").asText();
+        return awaitOutcome(StubService.json(response.body()).path("message").asText());
+    }
+
+    JsonNode awaitOutcome(String message) {
+        String path = "/v1/messages/" + message;
         return GatewayFixture.await()
                 .atMost(GatewayFixture.TIMEOUT)
                 .until(

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
             "  countersign messages list",
             "  countersign messages show 3f9a… --save message.hl7",
             "  countersign messages resend 3f9a… message.hl7",
+            "  countersign messages assign 3f9a… 7c1e…",
             "  countersign messages review 3f9a…",
             "  countersign messages discard 3f9a…"
         },
@@ -18,6 +19,7 @@ import picocli.CommandLine.Command;
             ListMessagesCommand.class,
             ShowMessageCommand.class,
             ResendMessageCommand.class,
+            AssignMessageCommand.class,
             ReviewMessageCommand.class,
             DiscardMessageCommand.class
         })

@@ -3,16 +3,11 @@ package health.countersign.app.command.message;
 import health.countersign.app.command.card.GatewayConnection;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
-import health.countersign.app.console.ExitCode;
-import health.countersign.app.console.StallMonitor;
 import health.countersign.client.Response;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code countersign messages resend}: queues a message again, optionally corrected, and waits for the outcome. */
@@ -31,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "3:Cannot reach the gateway.",
             "4:The message is still waiting (see --wait)."
         })
-final class ResendMessageCommand extends MessageCommandBase {
+final class ResendMessageCommand extends QueueingCommandBase {
     @Parameters(index = "0", paramLabel = "MESSAGE", description = ID_DESCRIPTION)
     private String id;
 
@@ -42,35 +37,13 @@ final class ResendMessageCommand extends MessageCommandBase {
             description = "File with the corrected message. Default: the stored message.")
     private Path file;
 
-    @Option(
-            names = "--wait",
-            paramLabel = "SECONDS",
-            defaultValue = "60",
-            description = "Maximum time to wait for the delivery (default: ${DEFAULT-VALUE}).")
-    private int seconds;
-
-    @Option(names = "--no-wait", description = "Exit as soon as the gateway has queued the message.")
-    private boolean noWait;
-
     @Override
     protected int run(Console console) {
         String path = path(id) + "/resend";
         Buffer correction = correction();
         Response queued = call(api -> api.post(path, correction, Map.of("content-type", "application/octet-stream")));
         printCommitted(console, queued);
-        if (noWait) {
-            printReport(console, queued.json());
-            return ExitCode.OK;
-        }
-        JsonObject report;
-        try (StallMonitor.Wait wait = console.stalls().waitFor("the gateway to deliver message " + id)) {
-            report = gateway().awaitDelivery(id, Duration.ofSeconds(Math.max(1, seconds)), wait);
-        }
-        printReport(console, report);
-        if (GatewayConnection.isPending(report)) {
-            return ExitCode.NOT_YET;
-        }
-        return report.getString("state").equals("delivered") ? ExitCode.OK : ExitCode.NO;
+        return awaitOutcome(console, id, queued);
     }
 
     /** Rejects an empty file, because the gateway would resend the stored message instead. */

@@ -66,6 +66,17 @@ class MessagesCommandTest {
     }
 
     @Test
+    void assignsADocumentAndWaitsForItsDelivery() {
+        gateway.reply(409, "{'code':'patient-differs','detail':'The birth dates differ.'}");
+        gateway.reply(202, "{'id':'m2','state':'queued'}").reply(200, "{'id':'m2','state':'delivered'}");
+
+        gateway.run("messages assign", "m2", "p1").is(ExitCode.NO, "The birth dates differ.");
+        gateway.run("messages assign", "m2", "Patient/p1", "--confirm").is(ExitCode.OK, "delivered");
+
+        assertThat(gateway.requests().get(1).target()).isEqualTo("POST /v1/messages/m2/assign?patient=p1&confirm=true");
+    }
+
+    @Test
     void exitCodeOfResendGivesTheOutcome() throws IOException {
         Path file = Files.write(directory.resolve("message.hl7"), new byte[] {'M', (byte) 0xfc, '\r'});
         gateway.reply(202, "{'state':'queued'}").reply(200, REFUSED);
