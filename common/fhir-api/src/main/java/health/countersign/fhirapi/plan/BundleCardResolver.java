@@ -49,10 +49,15 @@ public final class BundleCardResolver {
      * @param name the resource's id on this server
      * @param card the card of the stored resource that the entry updates; empty unless that resource has been
      *     identified with certainty
+     * @param earlier the stored resource that was sent with the same UUID or URL
      */
-    record Item(ReceivedResource sent, String name, Optional<CardId> card) {
+    record Item(ReceivedResource sent, String name, Optional<CardId> card, Optional<EarlierImport> earlier) {
         Item(ReceivedResource sent, String name) {
             this(sent, name, Optional.empty());
+        }
+
+        Item(ReceivedResource sent, String name, Optional<CardId> card) {
+            this(sent, name, card, Optional.empty());
         }
 
         String path() {
@@ -123,12 +128,24 @@ public final class BundleCardResolver {
                 cardResolver.add(item.sent().tree(), cards.get(index));
             }
         });
+        items.forEach((index, item) -> item.earlier()
+                .flatMap(earlier -> earlier.card(findSubjectCard(item)))
+                .ifPresent(card -> cards.put(index, card)));
         Set<Integer> known = Set.copyOf(cards.keySet());
         tryAssign(cardResolver::ofSubject);
         assignBills(known, CLAIM::equals);
         assignBills(known, type -> !type.equals(CLAIM));
         propagate();
         tryAssign(resource -> Optional.of(cardResolver.of(resource)));
+    }
+
+    private Optional<CardId> findSubjectCard(Item item) {
+        try {
+            return cardResolver.ofSubject(item.sent().tree());
+        } catch (ProblemException unknownSubject) {
+            // The failure is reported later, unless the earlier import determines the card.
+            return Optional.empty();
+        }
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 public final class BundlePlanner {
     private final ResourceRepository resources;
     private final Sender sender;
+    private final SourceVersionComparator versions;
     private final StoredResourceMatcher matcher;
     private final BundlePlanningWorkspace plans;
     private final EntryIdentityResolver identification;
@@ -30,8 +31,9 @@ public final class BundlePlanner {
     public BundlePlanner(SqlSession session, BundleRequest bundle, WritableTypes writable, Optional<CardId> directory) {
         this.resources = new ResourceRepository(session);
         this.sender = bundle.sender();
-        this.matcher = new StoredResourceMatcher(session, sender.caller().organization(), writable::includes);
         this.plans = new BundlePlanningWorkspace(resources, bundle, new DirectoryEntrySelector(bundle, directory));
+        this.versions = new SourceVersionComparator(resources, plans);
+        this.matcher = new StoredResourceMatcher(session, sender.caller().organization(), writable::includes, versions);
         ResourceToEntryConverter reader = new ResourceToEntryConverter(session, sender);
         this.identification = new EntryIdentityResolver(session, bundle, plans, reader, matcher);
         this.decisions = new EntryWriteDecider(resources, sender, plans, reader, writable);
@@ -45,6 +47,7 @@ public final class BundlePlanner {
         identification.identifyAll();
         EntryCardAssigner cards = new EntryCardAssigner(resources, sender, plans, matcher);
         cards.assignAll();
+        new RepeatedExportMatcher(resources, sender.caller(), plans, versions).matchAll(cards);
         identification.matchDependentConditions();
         decisions.decideAll(cards);
         return buildPlan();

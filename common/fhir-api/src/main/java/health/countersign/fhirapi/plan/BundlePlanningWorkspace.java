@@ -188,6 +188,25 @@ final class BundlePlanningWorkspace {
     }
 
     /**
+     * Finds the stored resource that a reference on a card points to. Several patients' entries can have the same UUID,
+     * so an entry of that card takes precedence. A Patient is exempt, because a link names the Patient of another card.
+     */
+    Optional<CurrentResourceVersion> findStored(FhirReference reference, Optional<CardId> from) {
+        return findStored(reference)
+                .map(found -> from.filter(card -> !card.equals(found.card())
+                                && !found.isInDirectory()
+                                && !found.type().equals(PATIENT)
+                                && FhirReference.isUuid(reference.id()))
+                        .flatMap(card -> resources.onCard(card, reference.type(), reference.id()))
+                        .orElse(found));
+    }
+
+    /** Returns whether the Bundle is a document or a file that is being imported. */
+    boolean isImport() {
+        return bundle.document().isPresent() || bundle.sender().lenient();
+    }
+
+    /**
      * Returns whether the request is for a single resource rather than a Bundle. The response to such a request always
      * includes the resource, even if nothing changed.
      */

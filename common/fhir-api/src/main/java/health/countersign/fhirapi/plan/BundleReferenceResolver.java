@@ -103,7 +103,7 @@ final class BundleReferenceResolver {
     }
 
     /** Makes a relative reference absolute, using the base URL in the referencing entry's {@code fullUrl}. */
-    private static String absolute(Entry from, String reference) {
+    static String absolute(Entry from, String reference) {
         String server = reference.contains(":") ? "" : server(from).orElse("");
         return SourceResourceIdentity.normalize(server + reference);
     }

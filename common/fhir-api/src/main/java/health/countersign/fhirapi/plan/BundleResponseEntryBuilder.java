@@ -13,6 +13,7 @@ import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.fhirapi.response.WrittenVersion;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.platform.http.Problem;
+import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import java.time.Instant;
 import java.util.List;
@@ -39,9 +40,15 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
     public ObjectNode written(WrittenVersion written, Entry request) {
         ObjectNode entry = written(written);
         SourceResourceIdentity source = SourceResourceIdentity.of(request);
-        if (written.created()
-                && !source.isGlobal()
-                && !written.resource().name().equals(source.sent())) {
+        String name = written.resource().name();
+        // Many patients' Bundles repeat the UUID of one provider, which is not worth a notice.
+        boolean renamed = source.isGlobal()
+                ? source.isUuid()
+                        && !request.isUpdate()
+                        && !DirectoryContentPolicy.allowsType(request.type())
+                        && !name.equals(source.id())
+                : !name.equals(source.sent());
+        if (written.created() && renamed) {
             inform(
                     entry,
                     "new-id",

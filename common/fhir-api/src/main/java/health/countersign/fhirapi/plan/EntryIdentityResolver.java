@@ -12,7 +12,9 @@ import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +36,8 @@ final class EntryIdentityResolver {
     private final ConditionalWriteSearchRunner conditions;
     private final BundleResponseEntryBuilder responses;
     private final PatientTokenWriteGuard guard;
+    private final AmbiguousReferenceGuard ambiguity;
+    private final Map<CardId, Set<CardId>> linkedCards = new HashMap<>();
 
     EntryIdentityResolver(
             SqlSession session,
@@ -49,6 +53,7 @@ final class EntryIdentityResolver {
         this.people = new PatientCardFinder(session, bundle.sender().caller().organization());
         this.links = new BundleReferenceResolver(bundle.entries(), resources, bundle.sender());
         this.conditions = new ConditionalWriteSearchRunner(session, bundle, links);
+        this.ambiguity = new AmbiguousReferenceGuard(resources, bundle.sender().baseUrl());
         this.responses = bundle.sender().responses();
         this.guard = new PatientTokenWriteGuard(resources, bundle.sender());
     }
@@ -61,6 +66,7 @@ final class EntryIdentityResolver {
         plans.forEachUndecided(this::assignId);
         plans.forEachUndecided(guard::accept);
         plans.forEachUndecided(this::read);
+        ambiguity.checkBundle(plans);
         plans.forEachUndecided(this::recognize);
     }
 
@@ -169,10 +175,15 @@ final class EntryIdentityResolver {
                         .map(plans::get)
                         .filter(target -> !target.name.isEmpty())
                         .map(EntryPlanState::path)
-                        .or(() -> links.findImported(entry, reference))
+                        .or(() -> findImported(entry, reference))
                         .orElseGet(() -> links.unresolved(entry, reference)));
         guard.checkReferences(entryPlan, receivedResource.tree(), plans::findStored);
         entryPlan.item = new Item(receivedResource, entryPlan.name, entryPlan.known.map(CurrentResourceVersion::card));
+    }
+
+    private Optional<String> findImported(Entry entry, String reference) {
+        ambiguity.checkStoredPatients(BundleReferenceResolver.absolute(entry, reference));
+        return links.findImported(entry, reference);
     }
 
     /**
@@ -187,9 +198,18 @@ final class EntryIdentityResolver {
         if (entryPlan.entry.type().equals(PATIENT)) {
             card = people.card(entryPlan.entry, entryPlan.tree());
         } else if (NewResourceCardResolver.hasSubject(entryPlan.tree())) {
-            entryPlan.known = matcher.findOwn(entryPlan.entry);
+            entryPlan.sameAddress = matcher.findOwn(entryPlan.entry);
+            entryPlan.known = entryPlan.sameAddress.filter(stored -> entryPlan.entry.isUpdateById());
             card = entryPlan.known.map(CurrentResourceVersion::card);
         }
-        entryPlan.item = new Item(entryPlan.item.sent(), entryPlan.name, card);
+        Optional<EarlierImport> earlier = entryPlan
+                .sameAddress
+                .filter(stored -> entryPlan.known.isEmpty())
+                .map(stored -> new EarlierImport(resources, matcher, this::linkedCards, entryPlan, stored));
+        entryPlan.item = new Item(entryPlan.item.sent(), entryPlan.name, card, earlier);
+    }
+
+    private Set<CardId> linkedCards(CardId card) {
+        return linkedCards.computeIfAbsent(card, new LinkedCardFinder(resources)::of);
     }
 }

@@ -31,6 +31,13 @@ final class EntryPlanState {
     Optional<CurrentResourceVersion> known = Optional.empty();
 
     Item item;
+
+    /** The stored resource that this organization sent with the same UUID or URL. It may be another patient's. */
+    Optional<CurrentResourceVersion> sameAddress = Optional.empty();
+
+    /** Whether the entry only repeats a stored resource under a new UUID. */
+    boolean repeatsStored;
+
     CardId card;
     EntryLocation entryLocation;
     /** The planner's decision on whether and where to write this entry; empty until the planner has decided. */
@@ -83,6 +90,11 @@ final class EntryPlanState {
     /** Returns whether this entry has been identified as a resource that a directory already holds. */
     boolean isStoredInDirectory() {
         return known.filter(CurrentResourceVersion::isInDirectory).isPresent();
+    }
+
+    /** Returns whether the entry's {@code fullUrl} is a {@code urn:uuid:}. */
+    boolean hasPlaceholderUrl() {
+        return SourceResourceIdentity.isUuidUrn(entry.fullUrl());
     }
 
     boolean isWritten() {

@@ -114,6 +114,7 @@ final class EntryWriteDecider {
             boolean copy = !classifier.isOurs() && !entryPlan.entry.isUpdate();
             RenderedResource current = renderer.render(stored);
             if (copy
+                    || entryPlan.repeatsStored
                     || !isChange(entryPlan, decision, classifier, seen)
                     || ServerAssignedFieldRemover.isEchoOf(current, entryPlan.tree())) {
                 plans.disclosedCards().add(entryPlan.card);
@@ -185,7 +186,7 @@ final class EntryWriteDecider {
         CardRelativeReferenceRewriter references = new CardRelativeReferenceRewriter(
                 resources,
                 card,
-                plans::findStored,
+                reference -> plans.findStored(reference, Optional.of(card)),
                 text -> findInBundle(text, card)
                         .or(() -> directory.findEarlierCopy(text, card))
                         .or(() -> redirects ? directory.resolve(text, card) : Optional.empty()));

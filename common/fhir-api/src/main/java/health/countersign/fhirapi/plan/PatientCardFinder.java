@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.fhir.identity.IdentityDecision;
 import health.countersign.fhir.identity.IdentityGrade;
+import health.countersign.fhir.identity.IdentityReason;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.fhirapi.person.SubjectCardFinder;
@@ -130,11 +132,16 @@ public final class PatientCardFinder {
         boolean byAddress = named
                 && source.isGlobal()
                 && (PatientUpdatePolicy.isNextVersion(stored, patient)
-                        || PatientIdentityComparator.compare(stored, patient).grade() != IdentityGrade.DIFFERENT);
+                        || isPossiblySame(PatientIdentityComparator.compare(stored, patient)));
         return byAddress
                 || (named && PatientUpdatePolicy.isSameExportedPatient(stored, patient))
                 || PatientIdentityComparator.compare(stored, patient).isSame()
                 || ServerAssignedFieldRemover.of(stored).equals(ServerAssignedFieldRemover.of(patient));
+    }
+
+    /** A resemblance does not outweigh different identifiers, because exports of different people reuse addresses. */
+    private static boolean isPossiblySame(IdentityDecision decision) {
+        return decision.grade() != IdentityGrade.DIFFERENT && !decision.has(IdentityReason.IDENTIFIER_DIFFERS);
     }
 
     /**

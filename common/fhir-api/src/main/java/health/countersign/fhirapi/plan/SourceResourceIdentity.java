@@ -49,7 +49,13 @@ record SourceResourceIdentity(String id, String address, String sent, boolean is
         return url.startsWith("http://") || url.startsWith("https://") || url.startsWith("urn:oid:") || isUuidUrn(url);
     }
 
-    private static boolean isUuidUrn(String url) {
+    /** Returns whether the sender identifies the resource by a UUID, and not by a URL or a plain id. */
+    boolean isUuid() {
+        return isGlobal && address.equals(id);
+    }
+
+    /** Returns whether a {@code fullUrl} is a {@code urn:uuid:}, which an exporter may generate for each Bundle. */
+    static boolean isUuidUrn(String url) {
         return url.startsWith(UUID_URN) && FhirReference.isUuid(url.substring(UUID_URN.length()));
     }
 

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.ProviderIdentityComparator;
-import health.countersign.rules.resource.ResourceIdCollisionDetector;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.EntryTable;
@@ -27,13 +27,14 @@ import java.util.stream.Stream;
  * resource with that id only if the two also match in content.
  */
 final class StoredResourceMatcher {
-    private static final String PATIENT = "Patient";
-    private static final String TYPE = "resourceType";
+    /** The maximum number of different entries of one Bundle and card that may have the same id. */
+    private static final int MAX_ENTRIES_PER_ID = 100;
 
     private final ResourceRepository resources;
     private final EntryTable entries;
     private final OrganizationId self;
     private final Predicate<String> writable;
+    private final SourceVersionComparator versions;
     /**
      * The resources that this Bundle creates or updates. Each key combines a resource's card, type and id, and maps to
      * the Bundle entry that writes the resource.
@@ -47,7 +48,9 @@ final class StoredResourceMatcher {
      *
      * @param writable tests whether this organization may write a resource type
      */
-    StoredResourceMatcher(SqlSession session, OrganizationId self, Predicate<String> writable) {
+    StoredResourceMatcher(
+            SqlSession session, OrganizationId self, Predicate<String> writable, SourceVersionComparator versions) {
+        this.versions = versions;
         this.resources = new ResourceRepository(session);
         this.entries = new EntryTable(session);
         this.self = self;
@@ -82,7 +85,7 @@ final class StoredResourceMatcher {
 
     /**
      * Finds the resource that this organization stored earlier from the same source URL or UUID as the given Bundle
-     * entry. All cards are searched.
+     * entry. All cards are searched, so the result may belong to another patient.
      */
     Optional<CurrentResourceVersion> findOwn(Entry entry) {
         SourceResourceIdentity source = SourceResourceIdentity.of(entry);
@@ -101,7 +104,7 @@ final class StoredResourceMatcher {
                     .anyMatch(copy -> ProviderIdentityComparator.isSame(provider.tree(), resources.tree(copy)));
         }
         // A separate matcher is needed, because locating an entry reserves its id.
-        return new StoredResourceMatcher(resources.session(), self, writable)
+        return new StoredResourceMatcher(resources.session(), self, writable, versions)
                 .locate(card, provider)
                 .known()
                 .isPresent();
@@ -114,26 +117,60 @@ final class StoredResourceMatcher {
             String id = entryPlan.known.map(CurrentResourceVersion::id).orElse(entryPlan.name);
             return new EntryLocation(id, entryPlan.known, twin(taken.putIfAbsent(key(card, type, id), entryPlan)));
         }
+        entryPlan.known = entryPlan
+                .sameAddress
+                .filter(stored -> stored.card().equals(card) && !taken.containsKey(key(card, type, stored.id())))
+                .filter(stored -> isVersionOf(entryPlan, stored));
+        return entryPlan.known.isPresent() ? locate(card, entryPlan) : locateByAddress(card, entryPlan);
+    }
+
+    /** Returns whether an entry is a version of a stored resource that this organization sent with the same address. */
+    boolean isVersionOf(EntryPlanState entryPlan, CurrentResourceVersion stored) {
+        return isVersionOf(SourceResourceIdentity.of(entryPlan.entry), entryPlan, stored);
+    }
+
+    /** Earlier versions count too, because an old export that is sent again must not add an entry. */
+    private boolean isVersionOf(
+            SourceResourceIdentity source, EntryPlanState entryPlan, CurrentResourceVersion stored) {
+        Predicate<JsonNode> matches = earlier -> versions.isVersion(source, entryPlan, stored.card(), earlier);
+        return matches.test(resources.tree(stored))
+                || (source.isGlobal()
+                        && resources.versions(stored).stream()
+                                .filter(version -> version.author().equals(self))
+                                .anyMatch(version -> matches.test(FhirJsonCodec.read(version.body()))));
+    }
+
+    /** Tries the preferred id and then the fallback ids, until one is unused or belongs to the same resource. */
+    private EntryLocation locateByAddress(CardId card, EntryPlanState entryPlan) {
+        String type = entryPlan.entry.type();
         SourceResourceIdentity source = SourceResourceIdentity.of(entryPlan.entry);
         String id = entryPlan.name;
-        for (int attempt = 1; ; attempt++) {
+        int rivals = 0;
+        for (int attempt = 1; rivals < MAX_ENTRIES_PER_ID; attempt++) {
             EntryPlanState other = taken.get(key(card, type, id));
             Optional<CurrentResourceVersion> stored = resources.onCard(card, Optional.of(type), id);
             String next = source.alternativeId(self, attempt);
-            if (other != null && isSame(source, entryPlan.tree(), other.tree())) {
+            if (other != null && versions.isVersion(source, entryPlan, other)) {
                 return new EntryLocation(id, stored, twin(other));
             }
             if (other == null
                     && (stored.isPresent()
-                            ? isSame(source, entryPlan.tree(), stored.get())
+                            ? isSame(source, entryPlan, stored.get())
                             : isFree(card, source, entryPlan, id, next))) {
                 Optional<CurrentResourceVersion> known = stored.or(() -> findLegacy(card, source, entryPlan));
                 String resolvedId = known.map(CurrentResourceVersion::id).orElse(id);
                 taken.put(key(card, type, resolvedId), entryPlan);
                 return new EntryLocation(resolvedId, known, Optional.empty());
             }
+            rivals += other == null ? 0 : 1;
             id = next;
         }
+        throw new ProblemException(
+                422,
+                "id-reused",
+                "Id used too often",
+                "More than " + MAX_ENTRIES_PER_ID + " different resources of this Bundle have the same fullUrl or id."
+                        + " Give each resource its own.");
     }
 
     /**
@@ -149,14 +186,16 @@ final class StoredResourceMatcher {
     private boolean isFree(
             CardId card, SourceResourceIdentity source, EntryPlanState entryPlan, String id, String next) {
         String type = entryPlan.entry.type();
-        return source.isGlobal()
-                || (entries.undecided(card, type, id, self)
-                                .map(undecided -> FhirJsonCodec.read(undecided.body()))
-                                .filter(undecided -> !isSame(source, entryPlan.tree(), undecided))
-                                .isEmpty()
-                        && resources
+        if (source.isGlobal() && !source.isUuid()) {
+            return true;
+        }
+        return entries.undecided(card, type, id, self).stream()
+                        .allMatch(undecided ->
+                                versions.isVersion(source, entryPlan, card, FhirJsonCodec.read(undecided.body())))
+                && (source.isGlobal()
+                        || resources
                                 .onCard(card, Optional.of(type), next)
-                                .filter(stored -> isSame(source, entryPlan.tree(), stored))
+                                .filter(stored -> isSame(source, entryPlan, stored))
                                 .isEmpty());
     }
 
@@ -168,12 +207,6 @@ final class StoredResourceMatcher {
         return card.value() + " " + type + "/" + id;
     }
 
-    private static boolean isSame(SourceResourceIdentity source, JsonNode one, JsonNode other) {
-        return source.isGlobal()
-                || one.path(TYPE).asText().equals(PATIENT)
-                || ResourceIdCollisionDetector.isLikelyMatch(one, other);
-    }
-
     /**
      * Returns whether a received resource is a version of the given stored resource. Normally a likely match is enough.
      *
@@ -181,11 +214,12 @@ final class StoredResourceMatcher {
      * organization may write the resource type but has never written this resource. The two resources must then be
      * equal, apart from references and {@code meta.source}.
      */
-    private boolean isSame(SourceResourceIdentity source, JsonNode sent, CurrentResourceVersion stored) {
-        JsonNode known = resources.tree(stored);
-        return (isSame(source, sent, known) && (!writable.test(stored.type()) || isOurs(stored)))
-                || ServerAssignedFieldRemover.withoutReferences(sent)
-                        .equals(ServerAssignedFieldRemover.withoutReferences(known));
+    private boolean isSame(SourceResourceIdentity source, EntryPlanState entryPlan, CurrentResourceVersion stored) {
+        return isVersionOf(source, entryPlan, stored)
+                && (!writable.test(stored.type())
+                        || isOurs(stored)
+                        || ServerAssignedFieldRemover.withoutReferences(entryPlan.tree())
+                                .equals(ServerAssignedFieldRemover.withoutReferences(resources.tree(stored))));
     }
 
     private boolean isOurs(CurrentResourceVersion stored) {
@@ -206,7 +240,7 @@ final class StoredResourceMatcher {
                         .computeIfAbsent(key(card, type, ""), key -> new LegacyEntryMatcher(resources, card, type))
                         .candidates(source, entryPlan.tree())
                         .filter(stored -> !taken.containsKey(key(card, type, stored.id())))
-                        .filter(stored -> isSame(source, entryPlan.tree(), stored))
+                        .filter(stored -> isSame(source, entryPlan, stored))
                         .findFirst();
     }
 }

@@ -40,7 +40,7 @@ public final class ResourceIdCollisionDetector {
         return shareIdentifier(one, other) || (isLikelyMatch(one, other) && sameStart(one, other));
     }
 
-    private static boolean shareIdentifier(JsonNode one, JsonNode other) {
+    static boolean shareIdentifier(JsonNode one, JsonNode other) {
         return Identifier.anyMatch(one, other, Identifier::matchesExactly);
     }
 
@@ -48,7 +48,7 @@ public final class ResourceIdCollisionDetector {
      * Returns whether two resources contradict each other. This is the case if they have different identifier values in
      * the same system, or if both have a {@code name} and the names differ.
      */
-    private static boolean contradict(JsonNode one, JsonNode other) {
+    static boolean contradict(JsonNode one, JsonNode other) {
         return Identifier.anyMatch(one, other, Identifier::contradicts)
                 || (one.hasNonNull("name")
                         && other.hasNonNull("name")
@@ -71,7 +71,7 @@ public final class ResourceIdCollisionDetector {
     }
 
     /** Returns all values of the resource's code field: the codings and text of a CodeableConcept, or a plain code. */
-    private static Set<String> codes(JsonNode resource) {
+    static Set<String> codes(JsonNode resource) {
         return paths(resource)
                 .code()
                 .all(resource)
@@ -89,16 +89,16 @@ public final class ResourceIdCollisionDetector {
         return code.isEmpty() ? "" : coding.path("system").asText("") + "|" + code;
     }
 
-    private static boolean sameStart(JsonNode one, JsonNode other) {
+    static boolean sameStart(JsonNode one, JsonNode other) {
         return start(one).equals(start(other));
     }
 
-    private static Optional<TimeRange> start(JsonNode resource) {
+    static Optional<TimeRange> start(JsonNode resource) {
         return when(resource).flatMap(TimeRange::startOf);
     }
 
     /** Returns whether both resources start on the same date, regardless of the precision of each value. */
-    private static boolean sameDay(JsonNode one, JsonNode other) {
+    static boolean sameDay(JsonNode one, JsonNode other) {
         return start(one).isPresent() && (sameStart(one, other) || day(one).equals(day(other)));
     }
 

@@ -212,7 +212,7 @@ final class FhirJsonFileParser {
             add(new JsonSyntaxError(from, "not a FHIR resource: resourceType is missing"));
             position++;
         } else {
-            addResource("", true, from, to);
+            addResource("", SourceEntry.NO_BUNDLE, from, to);
         }
     }
 
@@ -257,13 +257,16 @@ final class FhirJsonFileParser {
         if (outline.entriesTo() == 0) {
             return;
         }
+        boolean isHistory = outline.bundleType().equals("history");
+        int firstPosition = position;
         int offset = outline.entriesFrom();
         try (JsonParser parser = JSON.createParser(text, offset, outline.entriesTo() - offset)) {
             parser.nextToken();
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 int begin = offset + (int) parser.currentTokenLocation().getByteOffset();
                 if (parser.currentToken() == JsonToken.START_OBJECT) {
-                    parseEntry(parser, offset);
+                    // A history lists a resource several times on purpose, so each version counts as a Bundle of its own.
+                    parseEntry(parser, offset, isHistory ? position : firstPosition);
                 } else {
                     parser.skipChildren();
                     add(new JsonSyntaxError(begin, "invalid Bundle entry: expected a JSON object"));
@@ -271,12 +274,12 @@ final class FhirJsonFileParser {
                 }
             }
         }
-        if (outline.bundleType().equals("history")) {
+        if (isHistory) {
             Collections.reverse(entries.subList(before, entries.size()));
         }
     }
 
-    private void parseEntry(JsonParser parser, int offset) throws IOException {
+    private void parseEntry(JsonParser parser, int offset, int bundle) throws IOException {
         String fullUrl = "";
         int from = 0;
         int to = 0;
@@ -297,15 +300,15 @@ final class FhirJsonFileParser {
         if (outline.isBundle()) {
             parseBundle(outline, from, to);
         } else {
-            addResource(fullUrl, false, from, to);
+            addResource(fullUrl, bundle, from, to);
         }
     }
 
-    private void addResource(String fullUrl, boolean standalone, int from, int to) {
+    private void addResource(String fullUrl, int bundle, int from, int to) {
         byte[] body = to == 0 ? EMPTY_OBJECT : Arrays.copyOfRange(text, from, to);
         try {
             JsonNode resource = FhirJsonCodec.read(body);
-            SourceEntry entry = toEntry(fullUrl, standalone, resource, body);
+            SourceEntry entry = toEntry(fullUrl, bundle, resource, body);
             addWholeOrSplit(entry, resource);
             StructureValidator.r4().check(resource).stream()
                     .map(finding -> finding.expression().replaceAll("\\[\\d+]", "") + ": " + finding.message())
@@ -318,10 +321,10 @@ final class FhirJsonFileParser {
         position++;
     }
 
-    private SourceEntry toEntry(String fullUrl, boolean standalone, JsonNode resource, byte[] body) {
+    private SourceEntry toEntry(String fullUrl, int bundle, JsonNode resource, byte[] body) {
         byte[] labeled =
                 restriction.map(code -> FhirDocument.restrict(body, code)).orElse(body);
-        return SourceEntry.of(file, position, fullUrl, standalone, resource, labeled);
+        return SourceEntry.of(file, position, fullUrl, bundle, resource, labeled);
     }
 
     private void addWholeOrSplit(SourceEntry entry, JsonNode resource) {
@@ -334,7 +337,7 @@ final class FhirJsonFileParser {
             ObjectNode part = parts.get(index);
             String fullUrl =
                     index == 0 ? entry.fullUrl() : "urn:uuid:" + part.path("id").asText();
-            entries.add(toEntry(fullUrl, entry.standalone(), part, FhirJsonCodec.bytes(part)));
+            entries.add(toEntry(fullUrl, entry.bundle(), part, FhirJsonCodec.bytes(part)));
         }
         notes.add("%s has %,d targets, which is too many for one change; it is sent as %d Provenance resources"
                 .formatted(entry.location(), resource.path("target").size(), parts.size()));

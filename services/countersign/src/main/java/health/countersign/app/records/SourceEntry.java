@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param position the resource's zero-based position in the file
  * @param fullUrl its fullUrl in the bundle, or {@code ""} if it has none
- * @param standalone whether the resource is outside any bundle
+ * @param bundle a number that the entries of one Bundle in the file share, or {@link #NO_BUNDLE}
  * @param searches the search URLs that match the resource, such as {@code Patient?identifier=system|value}. For a
  *     Patient, they include a search by id and birth date.
  * @param references the distinct references that the resource contains
@@ -26,19 +27,21 @@ public record SourceEntry(
         String file,
         int position,
         String fullUrl,
-        boolean standalone,
+        int bundle,
         String type,
         String id,
         List<String> searches,
         Set<String> references,
         Set<String> subjects,
         Bytes body) {
+    /** The value of {@link #bundle} for a resource outside any Bundle. */
+    public static final int NO_BUNDLE = -1;
+
     private static final List<String> SUBJECT_FIELDS = List.of("subject", "patient", "beneficiary", "for");
     private static final Pattern UUID =
             Pattern.compile("[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}");
 
-    static SourceEntry of(
-            String file, int position, String fullUrl, boolean standalone, JsonNode resource, byte[] body) {
+    static SourceEntry of(String file, int position, String fullUrl, int bundle, JsonNode resource, byte[] body) {
         String type = resource.path("resourceType").asText("");
         Set<String> references = new LinkedHashSet<>();
         FoundReference.in(resource)
@@ -49,7 +52,7 @@ public record SourceEntry(
                 file,
                 position,
                 fullUrl,
-                standalone,
+                bundle,
                 type,
                 resource.path("id").asText(""),
                 Stream.concat(searches(type, resource.path("identifier")), birthDateSearch(type, resource))
@@ -103,16 +106,30 @@ public record SourceEntry(
 
     /** Returns a copy with the given fullUrl. */
     public SourceEntry withFullUrl(String url) {
-        return new SourceEntry(file, position, url, standalone, type, id, searches, references, subjects, body);
+        return new SourceEntry(file, position, url, bundle, type, id, searches, references, subjects, body);
     }
 
     /** Returns a copy with the given body. */
     public SourceEntry withBody(Bytes bytes) {
-        return new SourceEntry(file, position, fullUrl, standalone, type, id, searches, references, subjects, bytes);
+        return new SourceEntry(file, position, fullUrl, bundle, type, id, searches, references, subjects, bytes);
     }
 
     public static boolean isUuid(String id) {
         return UUID.matcher(id).matches();
+    }
+
+    /** Returns whether the resource is outside any Bundle. */
+    public boolean standalone() {
+        return bundle == NO_BUNDLE;
+    }
+
+    /** Returns whether both entries are in one Bundle of one file. */
+    public boolean sharesBundleWith(SourceEntry other) {
+        return !standalone() && bundle == other.bundle && file.equals(other.file);
+    }
+
+    public boolean isMedication() {
+        return type.equals("Medication");
     }
 
     public boolean isPatient() {

@@ -4,12 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.JsonEditor;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.resource.FhirJsonCodec;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.Json;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class BatchBundle {
     private static final int ENTRY_OVERHEAD = 300;
 
     private final Set<SourceResourceHistory> items = new LinkedHashSet<>();
-    private final Set<String> names = new HashSet<>();
+    private final Map<String, ResourceWithAuthor> byAddress = new HashMap<>();
     private final List<ResourceWithAuthor> entries = new ArrayList<>();
     private final int maxEntries;
     private String scope = "";
@@ -58,15 +59,36 @@ final class BatchBundle {
     boolean accepts(ResourceWithAuthor next) {
         boolean sameSource = scope.isEmpty() || next.item().scope.isEmpty() || scope.equals(next.item().scope);
         boolean fits = entries.isEmpty() || bytes + next.entry().body().length() + ENTRY_OVERHEAD <= MAX_BYTES;
-        return sameSource && fits && !names.contains(next.entry().name());
+        return sameSource
+                && fits
+                && addresses(next.entry())
+                        .map(byAddress::get)
+                        .allMatch(other -> other == null || areRivals(other, next));
+    }
+
+    /**
+     * Returns whether two different resources have one address within their source Bundle. They are sent together,
+     * because the server would take the second for an update if it arrived later. Patients and Medications are not,
+     * because references to them must be unambiguous.
+     */
+    private static boolean areRivals(ResourceWithAuthor one, ResourceWithAuthor other) {
+        SourceEntry entry = one.entry();
+        return !one.item().equals(other.item())
+                && entry.sharesBundleWith(other.entry())
+                && entry.fullUrl().equals(other.entry().fullUrl())
+                && !entry.isPatient()
+                && !entry.isMedication();
+    }
+
+    private static Stream<String> addresses(SourceEntry entry) {
+        return Stream.of(entry.id().isEmpty() ? "" : entry.name(), entry.fullUrl())
+                .filter(address -> !address.isEmpty());
     }
 
     void add(ResourceWithAuthor next) {
         entries.add(next);
         items.add(next.item());
-        if (!next.entry().id().isEmpty()) {
-            names.add(next.entry().name());
-        }
+        addresses(next.entry()).forEach(address -> byAddress.put(address, next));
         scope = scope.isEmpty() ? next.item().scope : scope;
         bytes += next.entry().body().length() + ENTRY_OVERHEAD;
     }
@@ -123,7 +145,14 @@ final class BatchBundle {
             return text;
         }
         if (!has(target)) {
-            return locations.containsKey(target) ? locations.get(target).referenceFrom(card(from, locations)) : text;
+            StoredLocation location = locations.get(target);
+            if (location == null) {
+                return text;
+            }
+            // Without a subject, the target determines the card, and another patient's entry can have the same UUID.
+            return from.latest().subjects().isEmpty() && FhirReference.isUuid(location.id())
+                    ? location.globalReference()
+                    : location.referenceFrom(card(from, locations));
         }
         SourceEntry entry = target.latest();
         boolean byName = entry.fullUrl().isEmpty() || entry.fullUrl().endsWith("/" + entry.name());

@@ -2,6 +2,7 @@ package health.countersign.app.submit;
 
 import health.countersign.app.submit.DocumentStore.StoredDocument;
 import health.countersign.client.Response;
+import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.rules.resource.FhirDocument;
@@ -9,7 +10,9 @@ import health.countersign.rules.resource.ResourceSectionTable;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -56,15 +59,23 @@ record DocumentOriginalSubmitter(
 
     private Future<Response> post(FhirDocument document, List<EntryOutcome> stored) {
         OrganizationId author = client.author(Section.MEDICAL);
-        List<String> names = stored.stream().map(EntryOutcome::name).toList();
         // Another organization may have written some of the resources, such as a Coverage.
-        return Future.all(stored.stream()
-                        .map(EntryOutcome::change)
-                        .distinct()
-                        .map(change -> client.awaitCard(author, change))
-                        .toList())
-                .compose(received ->
-                        client.send(author, Buffer.buffer(document.originalBundle(names)), Optional.empty()));
+        Map<String, Future<String>> cards = new HashMap<>();
+        stored.forEach(outcome -> cards.computeIfAbsent(outcome.change(), change -> client.awaitCard(author, change)));
+        return Future.all(List.copyOf(cards.values())).compose(received -> {
+            List<String> names = stored.stream()
+                    .map(outcome -> globalReference(
+                            outcome.name(), cards.get(outcome.change()).result()))
+                    .toList();
+            return client.send(author, Buffer.buffer(document.originalBundle(names)), Optional.empty());
+        });
+    }
+
+    /** A UUID is not enough, because another patient's document can use the same UUIDs. */
+    private static String globalReference(String name, String card) {
+        int slash = name.indexOf('/');
+        return new StoredLocation(new CardId(card), name.substring(0, slash), name.substring(slash + 1))
+                .globalReference();
     }
 
     private static String describe(Response response) {

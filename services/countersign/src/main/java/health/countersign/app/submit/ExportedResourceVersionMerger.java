@@ -7,11 +7,12 @@ import health.countersign.app.spill.MappedLongArray;
 import health.countersign.app.spill.ScratchSpace;
 import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.fhir.value.FhirReference;
-import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.ResourceIdCollisionDetector;
+import health.countersign.rules.resource.ResourceVersionPolicy;
 import health.countersign.rules.rule.ReferenceRules;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -40,7 +41,7 @@ final class ExportedResourceVersionMerger {
     }
 
     /** Merges the copies of each resource from different files into one version history. */
-    static void merge(ScratchSpace space, ResourceGraph graph) {
+    static void merge(ScratchSpace space, ResourceGraph graph, EntryOwnerFinder owners) {
         ExportedResourceVersionMerger merger = new ExportedResourceVersionMerger(space, graph);
         MappedHashTable nameCounts = space.newTable();
         graph.scan("matching patients", (latest, resource) -> {
@@ -54,7 +55,9 @@ final class ExportedResourceVersionMerger {
                     && !latest.isPatient()
                     && canHaveCopies(latest)
                     && merger.hasFileScopedId(latest, resource)) {
-                merger.add(latest.name() + " " + merger.subjectsKey(resource), resource);
+                // A Medication has no subject, but another patient's copy may describe a different preparation.
+                List<String> owner = latest.isMedication() ? owners.ownerOf(latest) : merger.subjectsKey(resource);
+                merger.add(latest.name() + " " + owner, resource);
             }
         });
     }
@@ -99,17 +102,29 @@ final class ExportedResourceVersionMerger {
     }
 
     private boolean isEarlier(long other, long resource) {
-        JsonNode before = readLatest(other);
-        JsonNode after = readLatest(resource);
-        return graph.latestHeader(resource).isPatient()
-                ? PatientUpdatePolicy.isSameExportedPatient(before, after)
-                : subjects(other, Long::toString).equals(subjects(resource, Long::toString))
-                        && ResourceIdCollisionDetector.isLikelyMatch(before, after);
+        SourceEntry earlier = graph.latestHeader(other);
+        SourceEntry later = graph.latestHeader(resource);
+        if (later.sharesBundleWith(earlier)) {
+            return false;
+        }
+        JsonNode before = readWithDrug(other);
+        JsonNode after = readWithDrug(resource);
+        if (later.isPatient()) {
+            return PatientUpdatePolicy.isSameExportedPatient(before, after);
+        }
+        if (later.isMedication()) {
+            return ResourceVersionPolicy.isVersion(before, after, /* placeholder= */ true)
+                    && ResourceIdCollisionDetector.isLikelyMatch(before, after);
+        }
+        return subjects(other, Long::toString).equals(subjects(resource, Long::toString))
+                && ResourceIdCollisionDetector.isLikelyMatch(before, after);
     }
 
-    private JsonNode readLatest(long resource) {
-        return FhirJsonCodec.read(
-                graph.entries().read(graph.latestVersion(resource)).body());
+    private JsonNode readWithDrug(long resource) {
+        return ResourceVersionPolicy.withDrug(
+                graph.readLatest(resource),
+                reference -> Optional.ofNullable(graph.targets(resource).get(reference))
+                        .map(graph::readLatest));
     }
 
     /**

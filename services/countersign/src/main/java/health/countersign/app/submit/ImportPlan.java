@@ -98,7 +98,8 @@ final class ImportPlan {
             numbers.put(version, number);
             versions.add(version);
         }
-        return new SourceResourceHistory(graph.scope(resource), groups.isPersonal(resource), versions);
+        return new SourceResourceHistory(
+                graph.scope(resource), groups.isPersonal(resource), graph.hasAmbiguousReference(resource), versions);
     }
 
     /** A resource that is never sent does not need the patient data that it references, which may be in any group. */

@@ -29,6 +29,9 @@ import java.util.function.Function;
  * write access to that section. Use an instance from one event loop only.
  */
 final class RelatedPatientsSubmitter {
+    private static final String AMBIGUOUS = ": it refers to a Patient or a Medication whose fullUrl or id belongs to"
+            + " several different resources; put the entry in one Bundle with only the resource that it means";
+
     private final BundleClient client;
     private final Consumer<SourceEntry> onOutcome;
     private final IdentityHashMap<SourceEntry, EntryOutcome> outcomes = new IdentityHashMap<>();
@@ -90,10 +93,12 @@ final class RelatedPatientsSubmitter {
     }
 
     private void add(SourceResourceHistory item, SourceEntry entry) {
-        if (ResourceSectionTable.r4().supports(entry.type())) {
+        boolean supported = ResourceSectionTable.r4().supports(entry.type());
+        if (supported && !item.ambiguous) {
             waiting.add(withAuthor(item, entry));
         } else {
-            outcomes.put(entry, EntryOutcome.notStored(State.LEFT_OUT, "unsupported resource type: " + entry.type()));
+            String reason = supported ? entry.type() + AMBIGUOUS : "unsupported resource type: " + entry.type();
+            outcomes.put(entry, EntryOutcome.notStored(State.LEFT_OUT, reason));
             onOutcome.accept(entry);
         }
     }
@@ -163,8 +168,14 @@ final class RelatedPatientsSubmitter {
                         .allMatch(DirectoryContentPolicy::allowsType);
     }
 
+    /** Returns whether an entry is the Composition of a document. It is sent after the entries that it lists. */
+    private static boolean isDocumentRoot(ResourceWithAuthor resource) {
+        SourceEntry entry = resource.entry();
+        return entry.type().equals("Composition") && entry.position() == entry.bundle();
+    }
+
     private static boolean isMedication(ResourceWithAuthor resource) {
-        return resource.entry().type().equals(DirectoryContentPolicy.MEDICATION);
+        return resource.entry().isMedication();
     }
 
     /**
@@ -238,6 +249,9 @@ final class RelatedPatientsSubmitter {
                 .filter(each -> !each.author().equals(first.author()))
                 .map(ResourceWithAuthor::item)
                 .forEach(others::add);
+        long documents = waiting.stream()
+                .filter(RelatedPatientsSubmitter::isDocumentRoot)
+                .count();
         for (ResourceWithAuthor each : waiting) {
             boolean ready = each.item().targets.values().stream()
                     .noneMatch(target -> deferred.contains(target) || others.contains(target));
@@ -246,7 +260,8 @@ final class RelatedPatientsSubmitter {
             } else if (!bundle.has(each.item())) {
                 deferred.add(each.item());
             }
-            if (bundle.isFull()) {
+            // The server recognizes the entries that a document repeats only after the earlier document is stored.
+            if (bundle.isFull() || (documents > 1 && isDocumentRoot(each) && bundle.has(each.item()))) {
                 break;
             }
         }

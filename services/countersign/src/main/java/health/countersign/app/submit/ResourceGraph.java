@@ -1,5 +1,6 @@
 package health.countersign.app.submit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.spill.MappedLongArray;
 import health.countersign.app.spill.RecordFile;
@@ -31,6 +32,7 @@ final class ResourceGraph {
 
     private final RecordFile targets;
     private final MappedLongArray targetRecords;
+    private final MappedLongArray ambiguousEntries;
 
     ResourceGraph(ScratchSpace space, EntryStore entries, IdScopeResolver scopes) {
         this.entries = entries;
@@ -40,6 +42,7 @@ final class ResourceGraph {
         this.previousVersions = space.newArray();
         this.targets = space.newRecords();
         this.targetRecords = space.newArray();
+        this.ambiguousEntries = space.newArray();
     }
 
     EntryStore entries() {
@@ -75,6 +78,19 @@ final class ResourceGraph {
         return FhirJsonCodec.read(entries.read(entry).body())
                 .at("/meta/lastUpdated")
                 .isTextual();
+    }
+
+    /** Records that an entry refers to a Patient or a Medication by an address that different resources have. */
+    void markAmbiguous(long entry) {
+        ambiguousEntries.mark(entry);
+    }
+
+    boolean hasAmbiguousReference(long resource) {
+        return ambiguousEntries.isSet(latestVersion(resource));
+    }
+
+    JsonNode readLatest(long resource) {
+        return FhirJsonCodec.read(entries.read(latestVersion(resource)).body());
     }
 
     long resourceOf(long entry) {

@@ -17,6 +17,9 @@ final class SourceResourceHistory {
     /** Whether the resource is a Patient or is about one. */
     final boolean personal;
 
+    /** Whether the resource refers to a Patient or a Medication by an address that different resources have. */
+    final boolean ambiguous;
+
     /**
      * The resources that this one references. The key is the reference as written, and the value is the resource that
      * it resolves to.
@@ -25,7 +28,8 @@ final class SourceResourceHistory {
 
     private final List<SourceEntry> versions;
 
-    SourceResourceHistory(String scope, boolean personal, List<SourceEntry> versions) {
+    SourceResourceHistory(String scope, boolean personal, boolean ambiguous, List<SourceEntry> versions) {
+        this.ambiguous = ambiguous;
         this.scope = scope;
         this.personal = personal;
         this.versions = List.copyOf(versions);

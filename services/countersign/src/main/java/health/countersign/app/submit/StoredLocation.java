@@ -31,12 +31,15 @@ record StoredLocation(CardId card, String type, String id) {
      * @param other the card that holds the referencing resource
      */
     String referenceFrom(Optional<CardId> other) {
-        if (card.isDirectory() && !FhirReference.isGlobalId(id)) {
-            // A UUID could also be the id of a copy on a patient's card, or in another member's directory.
-            return type + "/" + FhirIdAndSearchIndex.globalId(card, type, id);
-        }
-        boolean local =
-                (other.equals(Optional.of(card)) && !type.equals("Patient")) || FhirReference.isGloballyUnique(id);
-        return type + "/" + (local ? id : FhirIdAndSearchIndex.globalId(card, type, id));
+        // A UUID could also be the id of another patient, of a copy on a card, or in another member's directory.
+        boolean local = !card.isDirectory()
+                && !type.equals("Patient")
+                && (other.equals(Optional.of(card)) || FhirReference.isUuid(id));
+        return local ? type + "/" + id : globalReference();
+    }
+
+    /** Returns a reference that identifies this entry on every server, even if another entry has the same id. */
+    String globalReference() {
+        return type + "/" + (FhirReference.isGlobalId(id) ? id : FhirIdAndSearchIndex.globalId(card, type, id));
     }
 }

@@ -1,0 +1,211 @@
+package health.countersign.fhirapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhirapi.response.ReferencedResourceLookup;
+import health.countersign.rules.resource.ResourceVersionPolicy;
+import health.countersign.store.entry.CurrentResourceVersion.Version;
+import health.countersign.store.entry.ResourceRepository;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Tests exports that use one UUID for different resources, and exports that give one resource new UUIDs. */
+class ReusedAddressTest extends NightlyExportFixture {
+    private static final String CLEO = patient("Cleo", "1952-06-16");
+    private static final String DAGNY = patient("Dagny", "1987-12-04");
+    private static final String DRUG = "/medicationCodeableConcept/text";
+    private static final String WRITTEN = "written";
+
+    @Test
+    void eachPatientKeepsHerEntryIfOnlyItsUuidIsShared() {
+        List<ObjectNode> cleo = List.of(post(1, CLEO), post(9, statement(1, "Levetiracetam")));
+        List<ObjectNode> dagny = List.of(post(2, DAGNY), post(9, statement(2, "Levetiracetam")));
+
+        assertThat(send(A, cleo)).containsOnly(WRITTEN);
+        assertThat(send(A, dagny)).containsOnly(WRITTEN);
+
+        assertThat(send(A, cleo)).containsOnly("200");
+        assertThat(send(A, dagny)).containsOnly("200");
+        assertThat(drugsByPatient()).containsExactlyInAnyOrder("Cleo Levetiracetam", "Dagny Levetiracetam");
+    }
+
+    @Test
+    void referencesStayWithTheirPatientIfAllUuidsAreShared() {
+        for (String expected : List.of(WRITTEN, "200")) {
+            assertThat(send(A, export(0, CLEO, "Levetiracetam"))).containsOnly(expected);
+            assertThat(send(A, export(0, DAGNY, "Sertraline"))).containsOnly(expected);
+        }
+
+        assertThat(drugsByPatient()).containsExactlyInAnyOrder("Cleo Levetiracetam", "Dagny Sertraline");
+        assertThat(driver.send(A, List.of(post(7, statement(1, "Warfarin")))).get(0))
+                .as("a later request that omits the Patient")
+                .startsWith("422 reference-ambiguous");
+    }
+
+    @Test
+    void oneBundleMayUseAUuidForTwoPatientsEntries() {
+        List<ObjectNode> both = List.of(
+                post(1, CLEO), post(2, DAGNY), post(9, statement(1, "Warfarin")), post(9, statement(2, "Sertraline")));
+
+        assertThat(send(A, both)).containsOnly(WRITTEN);
+        assertThat(send(A, both)).containsOnly("200");
+        assertThat(drugsByPatient()).containsExactlyInAnyOrder("Cleo Warfarin", "Dagny Sertraline");
+    }
+
+    @Test
+    void refusesReferenceToOneOfTwoPatientsWithTheSameUuid() {
+        List<String> results =
+                driver.send(A, List.of(post(1, CLEO), post(1, DAGNY), post(9, statement(1, "Warfarin"))));
+
+        assertThat(results.get(2)).startsWith("422 reference-ambiguous");
+    }
+
+    @Test
+    void differentFactsOfOnePatientStaySeparate() {
+        List<ObjectNode> first = export(0, CLEO, "Warfarin");
+        List<ObjectNode> second = export(0, CLEO, "Metformin");
+        send(A, first);
+
+        assertThat(send(A, second)).containsExactly("200", WRITTEN, WRITTEN);
+
+        assertThat(send(A, first)).containsOnly("200");
+        assertThat(send(A, second)).containsOnly("200");
+        assertThat(drugsByPatient()).containsExactlyInAnyOrder("Cleo Warfarin", "Cleo Metformin");
+    }
+
+    @Test
+    void twoResultsWithOneUuidInOneBundleAreBothStored() {
+        List<ObjectNode> entries = List.of(post(1, CLEO), post(9, potassium(1, "4.0")), post(9, potassium(1, "6.9")));
+
+        assertThat(send(A, entries)).containsOnly(WRITTEN);
+        assertThat(send(A, entries)).containsOnly("200");
+    }
+
+    @Test
+    void newStatusOfTheSameFactIsAVersion() {
+        send(A, List.of(post(1, CLEO), post(9, statement(1, "Warfarin"))));
+        send(A, List.of(post(1, CLEO), post(9, statement(1, "Warfarin").replace("active", "stopped"))));
+
+        assertThat(stored(A, "/status")).contains("MedicationStatement stopped v2");
+    }
+
+    @Test
+    void exportWithNewUuidsAddsOnlyWhatDiffers() {
+        assertThat(importFile(export(10, CLEO, "Warfarin"))).containsOnly(WRITTEN);
+
+        assertThat(importFile(export(20, CLEO, "Warfarin"))).containsOnly("200");
+        assertThat(importFile(export(30, CLEO, "Metformin"))).containsExactly("200", WRITTEN, WRITTEN);
+        assertThat(drugsByPatient()).containsExactlyInAnyOrder("Cleo Warfarin", "Cleo Metformin");
+    }
+
+    @Test
+    void repeatedExportKeepsTheNumberOfIdenticalEvents() {
+        String dose = statement(1, "Heparin")
+                .replace("MedicationStatement", "MedicationAdministration")
+                .replace("active", "completed");
+        importFile(List.of(post(1, CLEO), post(2, potassium(1, "4.0")), post(3, dose)));
+
+        assertThat(importFile(List.of(
+                        post(1, CLEO), post(4, potassium(1, "4.0")), post(5, potassium(1, "4.0")), post(6, dose))))
+                .containsExactly("200", "200", WRITTEN, WRITTEN);
+    }
+
+    @Test
+    void drugThatIsListedAgainAfterItWasStoppedIsWrittenAgain() {
+        String active = statement(1, "Warfarin");
+        importFile(List.of(post(1, CLEO), post(2, active)));
+        importFile(List.of(post(1, CLEO), post(3, active.replace("active", "stopped"))));
+
+        assertThat(importFile(List.of(post(1, CLEO), post(4, active)))).containsExactly("200", WRITTEN);
+        assertThat(importFile(List.of(post(1, CLEO), post(5, active)))).containsOnly("200");
+    }
+
+    @Test
+    void repeatedExportDoesNotUndoARestriction() {
+        driver.consortium().amend(members -> members);
+        String open = statement(1, "Sertraline");
+        importFile(List.of(post(1, CLEO), post(2, open)));
+        String restricted = open.replace("'status'", "'meta':{'security':[{'code':'R'}]},'status'");
+
+        assertThat(importFile(List.of(post(1, CLEO), post(3, restricted)))).containsExactly("200", WRITTEN);
+        assertThat(importFile(List.of(post(1, CLEO), post(4, open)))).containsOnly("200");
+        assertThat(stored(A, DRUG, "/meta/security/0/code"))
+                .containsExactly("MedicationStatement Sertraline R v2", "Patient v1");
+    }
+
+    @Test
+    void ordinaryBatchCreatesIdenticalResourceAgain() {
+        send(A, List.of(post(1, CLEO), post(2, potassium(1, "4.0"))));
+
+        assertThat(send(A, List.of(post(1, CLEO), post(3, potassium(1, "4.0")))))
+                .containsExactly("200", WRITTEN);
+    }
+
+    private List<String> importFile(List<ObjectNode> entries) {
+        return driver.send(driver.fileSender(A, Optional.empty()), entries).stream()
+                .map(result -> result.split(" ", 2)[0])
+                .toList();
+    }
+
+    private List<String> drugsByPatient() {
+        return driver.consortium().member(B).read(session -> {
+            ResourceRepository resources = new ResourceRepository(session);
+            return resources.changedAfter("MedicationStatement", Long.MIN_VALUE, new Version(0, 0), 99).stream()
+                    .map(stored -> {
+                        ReferencedResourceLookup links = new ReferencedResourceLookup(resources, stored.card());
+                        Function<String, Optional<JsonNode>> find =
+                                text -> links.find(text).map(resources::tree);
+                        JsonNode tree = ResourceVersionPolicy.withDrug(resources.tree(stored), find);
+                        JsonNode patient = find.apply(
+                                        tree.at("/subject/reference").asText())
+                                .orElseThrow();
+                        return patient.at("/name/0/given/0").asText() + " "
+                                + tree.at(DRUG).asText();
+                    })
+                    .toList();
+        });
+    }
+
+    /** Returns a Patient, a Medication and a statement, whose UUIDs are numbered from {@code base + 1}. */
+    private static List<ObjectNode> export(int base, String patient, String drug) {
+        return List.of(
+                post(base + 1, patient),
+                post(base + 2, "{'resourceType':'Medication','code':{'text':'%s'}}".formatted(drug)),
+                post(
+                        base + 3,
+                        statement(base + 1, "")
+                                .replace(
+                                        "CodeableConcept':{'text':''}",
+                                        "Reference':{'reference':'%s'}".formatted(uuid(base + 2)))));
+    }
+
+    private static String patient(String given, String birthDate) {
+        return ("{'resourceType':'Patient','identifier':[{'system':'urn:mrn','value':'%s-7'}],"
+                        + "'name':[{'family':'Holm','given':['%s']}],'birthDate':'%s'}")
+                .formatted(given, given, birthDate);
+    }
+
+    private static String statement(int patient, String drug) {
+        return ("{'resourceType':'MedicationStatement','status':'active','medicationCodeableConcept':{'text':'%s'},"
+                        + "'effectiveDateTime':'2026-03-01','subject':{'reference':'%s'}}")
+                .formatted(drug, uuid(patient));
+    }
+
+    private static String potassium(int patient, String value) {
+        return ("{'resourceType':'Observation','status':'final','code':{'text':'Potassium'},"
+                        + "'effectiveDateTime':'2026-03-01','valueQuantity':{'value':%s},'subject':{'reference':'%s'}}")
+                .formatted(value, uuid(patient));
+    }
+
+    private static ObjectNode post(int number, String resource) {
+        return BundleTestDriver.post(uuid(number), BundleTestDriver.tree(resource.replace('\'', '"')));
+    }
+
+    private static String uuid(int number) {
+        return "urn:uuid:abcdef00-1111-4222-8333-" + (100_000_000_000L + number);
+    }
+}
