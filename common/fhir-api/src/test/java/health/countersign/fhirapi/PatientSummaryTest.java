@@ -58,6 +58,19 @@ class PatientSummaryTest {
     }
 
     @Test
+    void keepsTheTrailingZerosOfAResult() {
+        String result = "{'resourceType':'Observation','id':'o','subject':{'reference':'Patient/%s'},%s}"
+                .formatted(PATIENT, potassium("2026-03-01T10:00:00+01:00", "4.0"));
+        JsonNode exact = FhirJsonCodec.readExact(result.replace('\'', '"').getBytes(UTF_8));
+        server.send(A, List.of(BundleTestDriver.request("PUT", "", exact, "Observation/o")));
+
+        assertThat(BundleTestDriver.get(server.consortium().member(B), staff(B), SUMMARY)
+                        .bundle()
+                        .toString())
+                .contains("4.0 mmol/L", "\"value\":4.0,");
+    }
+
+    @Test
     void anEmptyRecordHasTheRequiredSectionsAndClaimsNoAbsence() {
         JsonNode summary = get(staff(B), SUMMARY);
 

@@ -1,10 +1,12 @@
 package health.countersign.hapi;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import health.countersign.fhir.FhirDecimals;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.fhir.ValidationIssue;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -25,9 +27,8 @@ import java.util.function.Supplier;
  * bundled produces a warning.
  */
 public final class BaseProfileValidator {
-    private static final JsonMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = FhirDecimals.exactMapper(new JsonFactory())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 

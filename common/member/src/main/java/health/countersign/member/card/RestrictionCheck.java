@@ -176,7 +176,9 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
                                         identifier.path("system").asText() + "|"
                                                 + identifier.path("value").asText())
                                 .stream())
-                        .filter(other -> PatientIdentityComparator.compare(patient, stored.tree(other))
+                        .filter(other -> PatientIdentityComparator.compare(
+                                        patient,
+                                        FhirJsonCodec.read(stored.content(other).body()))
                                 .isSameByIdentifier()))
                 .map(CurrentResourceVersion::card);
     }

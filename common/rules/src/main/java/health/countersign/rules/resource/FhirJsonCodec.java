@@ -10,22 +10,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.MalformedException;
+import health.countersign.fhir.FhirDecimals;
 import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Parses FHIR JSON for the review rules. Decimal amounts keep their precision. Duplicate fields and deep nesting are
- * rejected.
+ * Parses FHIR JSON. Duplicate fields and deep nesting are rejected. {@link #read} is for decisions, and {@link
+ * #readExact} is for values that are shown or written again.
  */
 public final class FhirJsonCodec {
     private static final int MAX_DEPTH = 64;
-    private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(MAX_DEPTH)
-                            .build())
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .build())
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+    private static final JsonMapper NORMALIZING = FhirDecimals.normalizingMapper(limits())
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
+    private static final JsonMapper EXACT = FhirDecimals.exactMapper(limits())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
@@ -33,15 +32,37 @@ public final class FhirJsonCodec {
 
     private FhirJsonCodec() {}
 
+    private static JsonFactory limits() {
+        return JsonFactory.builder()
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(MAX_DEPTH)
+                        .build())
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .build();
+    }
+
     /**
-     * Parses a single JSON object.
+     * Parses a single JSON object as the review rules see it: decimals lose their trailing zeros.
      *
      * @throws MalformedException if the bytes are not a single JSON object; the message does not quote the input
      */
     public static JsonNode read(byte[] body) {
+        return parse(NORMALIZING, body);
+    }
+
+    public static JsonNode read(Bytes body) {
+        return read(body.array());
+    }
+
+    /** Parses like {@link #read}, but keeps the trailing zeros of decimals. Never use the result in a review. */
+    public static JsonNode readExact(byte[] body) {
+        return parse(EXACT, body);
+    }
+
+    private static JsonNode parse(JsonMapper mapper, byte[] body) {
         JsonNode tree;
         try {
-            tree = MAPPER.readTree(body);
+            tree = mapper.readTree(body);
         } catch (StreamConstraintsException e) {
             throw new MalformedException(
                     "",
@@ -56,10 +77,6 @@ public final class FhirJsonCodec {
             throw new MalformedException("", "expected a JSON object");
         }
         return tree;
-    }
-
-    public static JsonNode read(Bytes body) {
-        return read(body.array());
     }
 
     /**

@@ -399,8 +399,8 @@ public record ResourceRepository(SqlSession session) {
                 resource.type());
     }
 
-    /** Returns the parsed content of the current version. */
+    /** Returns the parsed content of the current version. Decimals keep their trailing zeros. */
     public JsonNode tree(CurrentResourceVersion resource) {
-        return FhirJsonCodec.read(content(resource).body());
+        return FhirJsonCodec.readExact(content(resource).body().array());
     }
 }

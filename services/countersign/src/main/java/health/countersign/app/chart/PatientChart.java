@@ -6,13 +6,12 @@ import static health.countersign.fhir.reading.Texts.join;
 import static health.countersign.fhir.reading.Texts.prefixed;
 import static health.countersign.fhir.reading.Texts.when;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.app.console.CommandFailure;
+import health.countersign.fhir.FhirDecimals;
 import health.countersign.fhir.reading.Alerts;
 import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.Group;
@@ -40,10 +39,8 @@ import org.apache.commons.io.function.Uncheck;
  * the calling organization is allowed to read.
  */
 public final class PatientChart {
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
+    private static final ObjectMapper JSON =
+            FhirDecimals.exactMapper(new JsonFactory()).build();
 
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMM d, uuuu", Locale.US);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("MMM d, uuuu, HH:mm", Locale.US);

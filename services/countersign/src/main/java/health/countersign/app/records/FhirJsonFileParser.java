@@ -307,7 +307,7 @@ final class FhirJsonFileParser {
     private void addResource(String fullUrl, int bundle, int from, int to) {
         byte[] body = to == 0 ? EMPTY_OBJECT : Arrays.copyOfRange(text, from, to);
         try {
-            JsonNode resource = FhirJsonCodec.read(body);
+            JsonNode resource = FhirJsonCodec.readExact(body);
             SourceEntry entry = toEntry(fullUrl, bundle, resource, body);
             addWholeOrSplit(entry, resource);
             StructureValidator.r4().check(resource).stream()

@@ -1,10 +1,9 @@
 package health.countersign.gateway.delivery;
 
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.FhirDecimals;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +18,7 @@ import java.util.stream.Stream;
  */
 public interface FhirServer {
     /** A JSON mapper that preserves the precision of decimals: 7.20 stays 7.20. */
-    JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
-            .build();
+    JsonMapper JSON = FhirDecimals.exactMapper(new JsonFactory()).build();
 
     /**
      * Returns all resources that a search matches or includes, from all pages. Fails if there are more than 10,000.
