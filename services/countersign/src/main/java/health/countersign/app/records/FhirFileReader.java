@@ -35,7 +35,6 @@ public final class FhirFileReader {
     private static final Pattern FHIR_FILE =
             Pattern.compile(".*\\.(json|ndjson|jsonl|xml)(\\.gz)?", Pattern.CASE_INSENSITIVE);
 
-    private static final String EXPORT_METADATA = ": the log or manifest of a bulk export is not FHIR data";
     private static final int MAX_MISTAKES = 20;
     private static final int FILES_PER_SCAN = 20_000;
 
@@ -179,9 +178,7 @@ public final class FhirFileReader {
         }
         parser.parse();
         notes.addAll(parser.notes());
-        if (parser.hasSkippedExportMetadata()) {
-            ignored.add(name + EXPORT_METADATA);
-        }
+        parser.skipReason().ifPresent(reason -> ignored.add(name + ": " + reason));
         String type = isXml(text) ? "application/fhir+xml" : FhirDocument.JSON_TYPE;
         found.forEach(each -> documents.add(parser.isWholeFile(each) ? each.withContent(raw, type) : each));
     }
@@ -190,7 +187,7 @@ public final class FhirFileReader {
     private void addLines(String name, byte[] first, ChunkReader chunks) {
         NdjsonChunkDecoder decoder = new NdjsonChunkDecoder();
         int position = 0;
-        boolean skippedMetadata = false;
+        Optional<String> skipReason = Optional.empty();
         try {
             for (byte[] chunk = first; chunk.length > 0; chunk = chunks.next()) {
                 int linesBefore = decoder.lines();
@@ -198,7 +195,7 @@ public final class FhirFileReader {
                 FhirJsonFileParser parser = parser(name, decoder.decode(chunk), documents);
                 position = parser.parseLines(position);
                 notes.addAll(parser.notes());
-                skippedMetadata |= parser.hasSkippedExportMetadata();
+                skipReason = skipReason.or(parser::skipReason);
                 failures.subList(failuresBefore, failures.size())
                         .replaceAll(
                                 each -> new ReadFailure(name, linesBefore + each.line(), each.column(), each.cause()));
@@ -210,9 +207,7 @@ public final class FhirFileReader {
                     "line %d and all later lines were not read: %s"
                             .formatted(decoder.lines() + 1, unreadable.getMessage())));
         }
-        if (skippedMetadata) {
-            ignored.add(name + EXPORT_METADATA);
-        }
+        skipReason.ifPresent(reason -> ignored.add(name + ": " + reason));
     }
 
     private FhirJsonFileParser parser(String name, byte[] json, List<SourceDocument> found) {

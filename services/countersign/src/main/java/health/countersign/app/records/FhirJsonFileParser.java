@@ -47,7 +47,10 @@ final class FhirJsonFileParser {
     private final ReasonCounts mistakes;
     private final List<String> notes = new ArrayList<>();
     private int position;
-    private boolean skippedExportMetadata;
+    private boolean isLog;
+
+    /** The reason for skipping the first part of the text that describes a bulk export. */
+    private Optional<String> skipReason = Optional.empty();
 
     /** The confidentiality code of the FHIR document that is being parsed. */
     private Optional<String> restriction = Optional.empty();
@@ -102,13 +105,14 @@ final class FhirJsonFileParser {
     int parseLines(int firstPosition) {
         position = firstPosition;
         int entriesBefore = entries.size();
-        int failuresBefore = failures.size();
         for (int from = end(0, true); from < text.length; from = end(end(from, false), true)) {
-            parseDocuments(from, end(from, false));
-        }
-        if (skippedExportMetadata && entries.size() == entriesBefore) {
+            int to = end(from, false);
             // The last event of a log is incomplete if the export client was interrupted.
-            failures.subList(failuresBefore, failures.size()).clear();
+            boolean isCutOffEvent =
+                    to == text.length && isLog && entries.size() == entriesBefore && !isComplete(from, to);
+            if (!isCutOffEvent) {
+                parseDocuments(from, to);
+            }
         }
         return position;
     }
@@ -206,29 +210,28 @@ final class FhirJsonFileParser {
         Outline outline = Outline.of(text, from, to);
         if (outline.isBundle()) {
             parseBundle(outline, from, to);
-        } else if (outline.type().isEmpty() && isExportMetadata(from, to)) {
-            skippedExportMetadata = true;
         } else if (outline.type().isEmpty()) {
-            add(new JsonSyntaxError(from, "not a FHIR resource: resourceType is missing"));
-            position++;
-        } else {
+            boolean isMetadata = skip(BulkExportExtras.metadata(TREES.readTree(text, from, to - from)));
+            isLog |= isMetadata;
+            if (!isMetadata) {
+                add(new JsonSyntaxError(from, "not a FHIR resource: resourceType is missing"));
+                position++;
+            }
+        } else if (!outline.type().equals("OperationOutcome")
+                || !skip(BulkExportExtras.error(file, TREES.readTree(text, from, to - from)))) {
             addResource("", SourceEntry.NO_BUNDLE, from, to);
         }
     }
 
-    /**
-     * Returns whether a JSON document describes a bulk export. Export clients write such documents beside the exported
-     * resources: the events in {@code log.ndjson}, and the manifest (Bulk Data Access 2.0, "Complete Status").
-     */
-    private boolean isExportMetadata(int from, int to) throws IOException {
-        JsonNode tree = TREES.readTree(text, from, to - from);
-        return (tree.has("eventId") && (tree.has("exportId") || tree.has("eventDetail")))
-                || (tree.has("transactionTime") && tree.has("output"));
+    /** Records the reason for skipping a part of the text, and returns whether there is one. */
+    private boolean skip(Optional<String> reason) {
+        skipReason = skipReason.or(() -> reason);
+        return reason.isPresent();
     }
 
-    /** Returns whether the text had log events or the manifest of a bulk export, which the parser has skipped. */
-    boolean hasSkippedExportMetadata() {
-        return skippedExportMetadata;
+    /** Returns why the parser skipped parts of the text, or empty if it skipped nothing. */
+    Optional<String> skipReason() {
+        return skipReason;
     }
 
     private void parseBundle(Outline outline, int from, int to) throws IOException {
@@ -265,7 +268,8 @@ final class FhirJsonFileParser {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 int begin = offset + (int) parser.currentTokenLocation().getByteOffset();
                 if (parser.currentToken() == JsonToken.START_OBJECT) {
-                    // A history lists a resource several times on purpose, so each version counts as a Bundle of its own.
+                    // A history lists a resource several times on purpose, so each version counts as a Bundle of its
+                    // own.
                     parseEntry(parser, offset, isHistory ? position : firstPosition);
                 } else {
                     parser.skipChildren();
@@ -280,6 +284,7 @@ final class FhirJsonFileParser {
     }
 
     private void parseEntry(JsonParser parser, int offset, int bundle) throws IOException {
+        int entryBegin = offset + (int) parser.currentTokenLocation().getByteOffset();
         String fullUrl = "";
         int from = 0;
         int to = 0;
@@ -296,12 +301,30 @@ final class FhirJsonFileParser {
                 to = offset + (int) parser.currentLocation().getByteOffset();
             }
         }
+        if (to == 0
+                && reportDeletion(
+                        entryBegin, offset + (int) parser.currentLocation().getByteOffset())) {
+            return;
+        }
         Outline outline = to == 0 ? Outline.NONE : Outline.of(text, from, to);
         if (outline.isBundle()) {
             parseBundle(outline, from, to);
         } else {
             addResource(fullUrl, bundle, from, to);
         }
+    }
+
+    /** Reports a Bundle entry that asks for a deletion, and returns whether the entry does. */
+    private boolean reportDeletion(int from, int to) throws IOException {
+        JsonNode request = TREES.readTree(text, from, to - from).path("request");
+        if (!request.path("method").asText().equals("DELETE")) {
+            return false;
+        }
+        if (!skip(BulkExportExtras.deletion(file, request.path("url").asText()))) {
+            add(new JsonSyntaxError(from, "an import cannot DELETE a resource; mark its entry as entered in error"));
+        }
+        position++;
+        return true;
     }
 
     private void addResource(String fullUrl, int bundle, int from, int to) {

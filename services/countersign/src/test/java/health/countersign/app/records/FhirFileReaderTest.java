@@ -204,6 +204,32 @@ class FhirFileReaderTest {
         assertThat(names(read(bundle))).containsExactly("Patient/p", "Flag/f");
     }
 
+    @Test
+    void reportsAnUnreadableLineInTheMiddleOfAnExportLog() throws IOException {
+        String event = "{\"exportId\":\"7\",\"eventId\":\"kickoff\"}\n";
+        Files.writeString(folder.resolve("log.ndjson"), event + "{\"resourceType\":\"Patient\",\n" + event);
+
+        assertThat(FhirFileReader.read(List.of(folder), InputStream.nullInputStream())
+                        .failures())
+                .hasSize(1);
+    }
+
+    @Test
+    void namesTheErrorsAndDeletionsOfABulkExportWithoutFailing() throws IOException {
+        String outcome = "{\"resourceType\":\"OperationOutcome\",\"issue\":[{\"diagnostics\":\"Timed out\"}]}\n";
+        String deletion = "{\"resourceType\":\"Bundle\",\"type\":\"transaction\","
+                + "\"entry\":[{\"request\":{\"method\":\"DELETE\",\"url\":\"Flag/7\"}}]}\n";
+        Files.writeString(Files.createDirectory(folder.resolve("error")).resolve("1.ndjson"), outcome.repeat(2));
+        Files.writeString(Files.createDirectory(folder.resolve("deleted")).resolve("1.ndjson"), deletion);
+        Files.writeString(folder.resolve("transaction.json"), deletion);
+
+        FhirFileContents records = FhirFileReader.read(List.of(folder), InputStream.nullInputStream());
+
+        assertThat(records.entries()).isEmpty();
+        assertThat(records.ignored()).hasSize(2).asString().contains("such as Flag/7", "the first is: Timed out");
+        assertThat(records.failures()).singleElement().asString().contains("transaction.json", "cannot DELETE");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 20_000})
     void skipsTheLogAndTheManifestOfABulkExport(int events) throws IOException {
