@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { mistaken, replace } from './change.js';
 import { differingValues } from './chart/alerts.js';
-import { claimRows, claimState } from './chart/billing.js';
+import { amountPaid, claimRows, claimState } from './chart/billing.js';
 import { otherTypes } from './chart/lists.js';
 import { describeGaps } from './chart/notices.js';
 import { plotsOf } from './chart/plots.js';
@@ -215,6 +215,17 @@ test('an answer without its claim is shown, and a payment stays with its claim',
   ])]);
   assert.deepEqual(claimRows(record).map((each) => [each.claim.id, each.replies.map(({ id }) => id), claimState(each)]),
     [['c', ['a', 'void', 'p'], 'answered'], ['x', [], 'voided'], ['alone', ['alone'], 'unmatched']]);
+});
+
+test('an explanation of benefit without a claim shows its own state and payment', () => {
+  const carin = (system, code) => ({ coding: [{ system: `http://hl7.org/fhir/us/carin-bb/CodeSystem/${system}`, code }] });
+  const share = (code, value) => ({ category: carin('C4BBAdjudication', code), amount: euros(value) });
+  const benefit = (id, status) => ({
+    resourceType: 'ExplanationOfBenefit', id, status, total: [share('paidtoprovider', 240)], payment: { type: carin('C4BBPayerAdjudicationStatus', 'paid') },
+    item: [{ adjudication: [share('paidtoprovider', 240), share('paidtopatient', 10)] }],
+  });
+  const rows = claimRows(new Record([card([], [benefit('paid', 'active'), benefit('void', 'cancelled')])]));
+  assert.deepEqual(rows.map((row) => `${claimState(row)} ${amountPaid(row)}`).sort(), ['paid €250.00', 'voided ']);
 });
 
 test('a claim shows the state of its life cycle, not the outcome of its response', () => {

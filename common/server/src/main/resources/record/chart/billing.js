@@ -4,7 +4,7 @@ import { el } from '../element.js';
 import { name, remarks } from '../entry.js';
 import { part, table } from '../parts.js';
 import { isLocked } from '../privacy-notices.js';
-import { formatCharge, isBill } from '../reading/claim.js';
+import { benefitState, formatCharge, formatPaid, isBill } from '../reading/claim.js';
 import { formatMoney } from '../reading/datatypes.js';
 import { join } from '../reading/json.js';
 import { typeName } from '../reading/title.js';
@@ -47,12 +47,19 @@ export function claimRows(record) {
  * @type {(row: ClaimRow) => string}
  */
 export function claimState({ claim, replies }) {
+  // An ExplanationOfBenefit repeats its claim, and payers normally send it alone.
+  if (claim.type === 'ExplanationOfBenefit') return benefitState(claim.resource);
   if (claim.type !== 'Claim') return 'unmatched';
   if (claim.replacedBy) return 'replaced';
   if (claim.claimState) return claim.claimState;
   if (claim.resource.status === 'cancelled') return 'voided';
   return replies.some((each) => RESPONSE_TYPES.includes(each.type) && each.resource.status !== 'cancelled') ? 'answered' : 'unknown';
 }
+
+/** @type {(row: ClaimRow) => string} */
+export const amountPaid = (row) => (row.claim.type === 'ExplanationOfBenefit' && !['voided', 'submitted'].includes(claimState(row))
+  ? formatPaid(row.claim.resource)
+  : formatMoney(row.claim.claimPaid));
 
 /** @type {(row: ClaimRow, view: View) => unknown[]} */
 const replyList = ({ claim, replies }, view) => [
@@ -70,7 +77,7 @@ export function billingTab(view) {
   const describe = (/** @type {ClaimRow} */ { claim }) => [name(claim, view), formatDate(claim.resource.created), formatCharge(claim.resource)];
   return [
     part(words.claims, table([labels.service, labels.date, labels.billed, labels.paid, labels.status, labels.responses], rows.filter(({ claim }) => isBill(claim.resource)),
-      (/** @type {ClaimRow} */ row) => [...describe(row), formatMoney(row.claim.claimPaid) || '–', stateLabel(row), replyList(row, view)],
+      (/** @type {ClaimRow} */ row) => [...describe(row), amountPaid(row) || '–', stateLabel(row), replyList(row, view)],
       isLocked(view.record) ? words.noneShown : labels.noClaims)),
     requests.length > 0 && part(labels.preauthorizations, table([labels.service, labels.date, labels.requested, labels.responses], requests,
       (/** @type {ClaimRow} */ row) => [...describe(row), replyList(row, view)], '')),

@@ -1,12 +1,14 @@
 // Reads claims, claim responses and payments. The service computes the state of a claim, and the amount paid.
 
 import { codesIn, formatCode, formatConcept, formatMoney, HL7 } from './datatypes.js';
-import { distinct, lookup, many, textOf } from './json.js';
+import { distinct, join, lookup, many, textOf } from './json.js';
 import { formatDate } from './time.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
 /** @typedef {import('./reading.js').Findings} Findings */
+
+const CARIN = 'http://hl7.org/fhir/us/carin-bb/CodeSystem/';
 
 /**
  * Returns whether a claim asks for payment. A preauthorization or a predetermination does not.
@@ -30,7 +32,7 @@ function formatSum(amounts) {
 
 /** @type {(adjudications: Json, category: string) => Json[]} */
 const amountsOf = (adjudications, category) => many(adjudications)
-  .filter((each) => codesIn(each.category, `${HL7}adjudication`, '').includes(category)).map((each) => each.amount);
+  .filter((each) => codesIn(each.category, `${HL7}adjudication`, `${CARIN}C4BBAdjudication`, '').includes(category)).map((each) => each.amount);
 
 /** @type {(response: Json) => Json[]} */
 const itemsOf = (response) => [...many(response.item), ...many(response.addItem)];
@@ -39,13 +41,53 @@ const itemsOf = (response) => [...many(response.item), ...many(response.addItem)
 const adjudicationsOf = (element) => [...many(element.adjudication), ...[element.detail, element.subDetail].flatMap(many).flatMap(adjudicationsOf)];
 
 /**
+ * Returns the amounts of a category. A total includes the items, so only the highest level that has it is read.
+ *
+ * @type {(response: Json, category: string) => Json[]}
+ */
+const adjudicated = (response, category) => [response.total, response.adjudication, itemsOf(response).flatMap((item) => many(item.adjudication))]
+  .map((level) => amountsOf(level, category)).find((amounts) => formatSum(amounts)) ?? [];
+
+/**
+ * Formats the amounts that the payer has paid, and the amount that is left to the member.
+ *
+ * @type {(response: Json) => string}
+ */
+function formatShares(response) {
+  const [toProvider, toPatient, owed] = ['paidtoprovider', 'paidtopatient', 'memberliability'].map((category) => formatSum(adjudicated(response, category)));
+  const paid = join(terms.paidAnd, [toProvider && terms.toProvider(toProvider), toPatient && terms.toPatient(toPatient)]);
+  return join('; ', [paid && terms.paid(paid), owed && terms.memberOwes(owed)]);
+}
+
+/**
+ * Formats the amount that an ExplanationOfBenefit reports as paid, to the provider and the patient together.
+ *
+ * @type {(benefit: Json) => string}
+ */
+export const formatPaid = (benefit) => formatSum(['paidtoprovider', 'paidtopatient'].flatMap((category) => adjudicated(benefit, category)))
+  || formatMoney(benefit.payment?.amount);
+
+/**
+ * Returns the state that an ExplanationOfBenefit reports for its claim.
+ *
+ * @type {(benefit: Json) => string}
+ */
+export function benefitState(benefit) {
+  if (benefit.status === 'cancelled') return 'voided';
+  if (benefit.outcome === 'error') return 'rejected';
+  if (benefit.status === 'draft' || benefit.outcome === 'queued') return 'submitted';
+  const [status] = codesIn(benefit.payment?.type, `${CARIN}C4BBPayerAdjudicationStatus`);
+  return lookup({ paid: 'paid', partiallypaid: 'paid-in-part', denied: 'denied' }, status) ?? 'answered';
+}
+
+/**
  * Formats the amount that a claim asks for, or that a response says was submitted.
  *
  * @type {(resource: Json) => string}
  */
 export const formatCharge = (resource) => (resource.resourceType === 'Claim'
   ? formatMoney(resource.total) || formatSum(many(resource.item).map((item) => item.net))
-  : formatSum(amountsOf(resource.total, 'submitted')));
+  : formatSum(adjudicated(resource, 'submitted')));
 
 /** @type {(claim: Json) => Findings} */
 export function readClaim(claim) {
@@ -63,8 +105,10 @@ export function readClaim(claim) {
  * @type {(response: Json) => Findings}
  */
 export function readClaimResponse(response) {
-  const benefit = formatSum(amountsOf(response.total, 'benefit')) || formatSum(amountsOf(response.adjudication, 'benefit'))
-    || formatSum(itemsOf(response).flatMap((item) => amountsOf(item.adjudication, 'benefit')));
+  const amounts = Object.entries(terms.adjudications).map(([category, label]) => {
+    const amount = formatSum(adjudicated(response, category));
+    return amount && label(amount);
+  });
   const payment = formatMoney(response.payment?.amount);
   const reasons = [response, ...itemsOf(response)].flatMap(adjudicationsOf).map((each) => each.reason);
   /** @type {(concept: Json) => string} */
@@ -75,7 +119,8 @@ export function readClaimResponse(response) {
       ...distinct([...reasons, ...many(response.error).map((each) => each.code), response.payment?.adjustmentReason].map(formatReason)),
       textOf(response.disposition),
       ...many(response.processNote).map((each) => textOf(each.text)),
-      benefit && terms.benefit(benefit),
+      formatShares(response),
+      ...amounts,
       payment && terms.payment(payment),
       formatDate(response.created),
     ],

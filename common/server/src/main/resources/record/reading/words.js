@@ -131,7 +131,11 @@ const en = {
 
   billed: phrase('billed '),
   requested: phrase('requested '),
-  benefit: phrase('benefit '),
+  paid: phrase('Paid: '), toProvider: phrase('', ' to the provider'), paidAnd: ' and ', toPatient: phrase('', ' to the patient'), memberOwes: phrase('the member owes '),
+  adjudications: {
+    deductible: phrase('deductible '), coinsurance: phrase('coinsurance '), copay: phrase('copay '), noncovered: phrase('not covered '), discount: phrase('discount '),
+    priorpayerpaid: phrase('another payer paid '), paidbypatient: phrase('the patient paid '), benefit: phrase('benefit '),
+  },
   payment: phrase('payment '),
   reasonCode: phrase('reason code '),
   moreItems: (/** @type {number} */ count) => (count === 1 ? 'and 1 more item' : `and ${count} more items`),
@@ -291,7 +295,11 @@ const de = {
 
   billed: phrase('abgerechnet '),
   requested: phrase('beantragt '),
-  benefit: phrase('Leistung '),
+  paid: phrase('Bezahlt: '), toProvider: phrase('', ' an den Leistungserbringer'), paidAnd: ' und ', toPatient: phrase('', ' an die versicherte Person'), memberOwes: phrase('Eigenanteil '),
+  adjudications: {
+    deductible: phrase('Selbstbehalt '), coinsurance: phrase('Kostenbeteiligung '), copay: phrase('Zuzahlung '), noncovered: phrase('nicht gedeckt '), discount: phrase('Nachlass '),
+    priorpayerpaid: phrase('von anderem Kostenträger bezahlt '), paidbypatient: phrase('selbst bezahlt '), benefit: phrase('Leistung '),
+  },
   payment: phrase('Zahlung '),
   reasonCode: phrase('Grundcode '),
   moreItems: (count) => (count === 1 ? 'und 1 weitere Position' : `und ${count} weitere Positionen`),

@@ -13,6 +13,7 @@ import static health.countersign.fhir.reading.FhirJson.many;
 import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.concat;
 import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
 import static health.countersign.fhir.reading.Texts.prefixed;
 import static health.countersign.fhir.reading.Texts.texts;
 import static health.countersign.fhir.reading.Texts.when;
@@ -29,6 +30,21 @@ import java.util.stream.Collectors;
 /** Reads claims, claim responses and payments. The state of a claim and the amount paid come from its account. */
 final class BillingReader {
     private static final Pattern BARE_REASON_CODE = Pattern.compile("[A-Z]{0,2}\\d+");
+
+    private static final String CARIN = "http://hl7.org/fhir/us/carin-bb/CodeSystem/C4BBAdjudication";
+
+    /** The adjudication categories of FHIR and of CARIN Blue Button that explain who pays what. */
+    private static final List<Category> OTHER_CATEGORIES = List.of(
+            new Category("deductible", "deductible "),
+            new Category("coinsurance", "coinsurance "),
+            new Category("copay", "copay "),
+            new Category("noncovered", "not covered "),
+            new Category("discount", "discount "),
+            new Category("priorpayerpaid", "another payer paid "),
+            new Category("paidbypatient", "the patient paid "),
+            new Category("benefit", "benefit "));
+
+    private record Category(String code, String label) {}
 
     private BillingReader() {}
 
@@ -54,12 +70,9 @@ final class BillingReader {
         List<String> details = new ArrayList<>(texts(reasons, BillingReader::formatReason));
         details.add(text(response, "disposition"));
         details.addAll(texts(many(response, "processNote"), note -> text(note, "text")));
-        details.add(prefixed(
-                "benefit ",
-                firstOf(
-                        formatBenefit(many(response, "total")),
-                        formatBenefit(many(response, "adjudication")),
-                        formatBenefit(flatten(items, "adjudication")))));
+        details.add(formatShares(response));
+        OTHER_CATEGORIES.forEach(
+                category -> details.add(prefixed(category.label(), formatAdjudicated(response, category.code()))));
         details.add(prefixed("payment ", formatMoney(at(response, "payment", "amount"))));
         details.add(formatDate(text(response, "created")));
         String outcome = text(response, "outcome");
@@ -94,10 +107,33 @@ final class BillingReader {
         return when(BARE_REASON_CODE.matcher(reason).matches(), "reason code ") + reason;
     }
 
-    private static String formatBenefit(List<JsonNode> adjudications) {
+    /** Formats the amounts that the payer has paid, and the amount that is left to the member. */
+    private static String formatShares(JsonNode response) {
+        String toProvider = formatAdjudicated(response, "paidtoprovider");
+        String toPatient = formatAdjudicated(response, "paidtopatient");
+        String paid = join(
+                " and ",
+                when(!toProvider.isEmpty(), toProvider + " to the provider"),
+                when(!toPatient.isEmpty(), toPatient + " to the patient"));
+        return join(
+                "; ",
+                prefixed("Paid: ", paid),
+                prefixed("the member owes ", formatAdjudicated(response, "memberliability")));
+    }
+
+    /** Formats the amount of a category. A total includes the items, so only the highest level that has it is read. */
+    private static String formatAdjudicated(JsonNode response, String category) {
+        List<JsonNode> items = concat(many(response, "item"), many(response, "addItem"));
+        return firstOf(
+                formatCategory(many(response, "total"), category),
+                formatCategory(many(response, "adjudication"), category),
+                formatCategory(flatten(items, "adjudication"), category));
+    }
+
+    private static String formatCategory(List<JsonNode> adjudications, String category) {
         return formatSum(adjudications.stream()
-                .filter(each ->
-                        codesIn(each.path("category"), HL7 + "adjudication", "").contains("benefit"))
+                .filter(each -> codesIn(each.path("category"), HL7 + "adjudication", CARIN, "")
+                        .contains(category))
                 .map(each -> each.path("amount"))
                 .toList());
     }

@@ -71,8 +71,13 @@ record ClaimsFormatter(PatientChart chart, SectionWriter sections) {
                     .map(byResource::get)
                     .ifPresentOrElse(
                             claim -> rows.get(claim).addAll(describeReply(reply)),
-                            () -> rows.put(reply, List.of(join(" · ", "No matching claim", reply.summary()))));
+                            () -> rows.put(reply, List.of(describeUnmatched(reply))));
         }
+    }
+
+    /** An ExplanationOfBenefit repeats its claim, and payers normally send it alone. */
+    private static String describeUnmatched(ChartEntry reply) {
+        return join(" · ", when(!reply.type().equals("ExplanationOfBenefit"), "No matching claim"), reply.summary());
     }
 
     private List<String> describeReply(ChartEntry reply) {

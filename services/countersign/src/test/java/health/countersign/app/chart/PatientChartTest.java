@@ -157,7 +157,8 @@ class PatientChartTest {
         card("a", "", "\"entries\": [], \"unconfirmed\": []", billing);
 
         assertThat(render(false))
-                .contains("Claim canceled", "Explanation of benefit No matching claim · payment €80.00");
+                .contains("Claim canceled", "Explanation of benefit payment €80.00")
+                .doesNotContain("No matching claim");
     }
 
     @Test
