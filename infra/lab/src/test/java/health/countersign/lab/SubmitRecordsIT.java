@@ -154,6 +154,28 @@ class SubmitRecordsIT {
     }
 
     @Test
+    void chartNamesSkippedEntriesUntilTheyAreStored() throws Exception {
+        String export = """
+            {"resourceType": "Bundle", "type": "collection", "entry": [
+             {"resource": {"resourceType": "Patient", "id": "gap", "name": [{"family": "Penhale"}],
+              "identifier": [{"system": "urn:example:gaps", "value": "1"}], "birthDate": "1939-03-03"}},
+             {"resource": {"resourceType": "Flag", "status": "active", "code": {"text": "Do not resuscitate"},
+              "subject": {"reference": "Patient/old-id"}}},
+             {"resource": {"resourceType": "Basic", "code": {"text": "Wound chart"},
+              "subject": {"reference": "Patient/gap"}}}]}
+            """;
+
+        String card = cli.run("submit", write("gaps.json", export).toString()).card();
+        assertThat(output("card", card).replaceAll("\\s+", " "))
+                .contains("type Flag was not stored", "Do not resuscitate (sent with", "type Basic was not stored");
+
+        cli.run("submit", write("gaps.json", export.replace("old-id", "gap")).toString());
+        assertThat(output("card", card).replaceAll("\\s+", " "))
+                .containsOnlyOnce("type Basic was not stored")
+                .doesNotContain("type Flag was not stored");
+    }
+
+    @Test
     void aBillingOfficeBillsAVisitWithoutHandlingCitations() throws Exception {
         String patient = "{\"resourceType\":\"Patient\",\"id\":\"p\",\"name\":[{\"family\":\"Baker\"}]}";
         String encounter = "{\"resourceType\":\"Encounter\",\"id\":\"e\",\"status\":\"finished\",\"class\":{\"code\":"
