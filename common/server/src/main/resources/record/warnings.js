@@ -19,10 +19,12 @@ const COMPLETE = ['reader-only', 'erased', 'link-contradictory'];
  * Returns whether the patient may have entries that this record does not show.
  *
  * @param {PatientRecord} record
+ * @param {string} [type] ignores the imported entries of other resource types that were not stored
  * @returns {boolean}
  */
-export const mayLackEntries = (record) => record.flags
-  .some((/** @type {{code: string, transaction?: string}} */ flag) => !flag.transaction && !COMPLETE.includes(flag.code));
+export const mayLackEntries = (record, type) => record.flags
+  .some((/** @type {{code: string, transaction?: string, type?: string}} */ flag) => !flag.transaction && !COMPLETE.includes(flag.code)
+    && (!type || !flag.type || flag.type === type));
 
 /**
  * Returns one warning for each identity flag of the record. No warning names the other person.

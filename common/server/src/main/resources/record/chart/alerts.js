@@ -60,7 +60,7 @@ function allergyStatus({ record }, hasAllergies) {
   const statements = distinct(readings.filter((/** @type {{group: string}} */ each) => each.group === 'absent')
     .map((/** @type {import('../reading/reading.js').Reading} */ each) => join(': ', [each.title, summarize(each)]))).join('; ');
   if (hasAllergies) return Boolean(statements) && el('p', { class: 'neutral' }, labels.otherStatements(statements));
-  if (mayLackEntries(record)) return el('p', { class: 'notice warning' }, join(' ', [words.allergiesUnknown, statements && labels.otherStatements(statements)]));
+  if (mayLackEntries(record, 'AllergyIntolerance')) return el('p', { class: 'notice warning' }, join(' ', [words.allergiesUnknown, statements && labels.otherStatements(statements)]));
   return el('p', { class: 'neutral' }, statements || (readings.length > 0 ? words.noAllergiesToday : words.noAllergies));
 }
 

@@ -263,6 +263,7 @@ Flags:
       code: {type: string}
       message: {type: string, description: A human-readable explanation. Only some flags have one.}
       gap: {type: string, description: The id with which an `entry-not-stored` flag is dismissed.}
+      type: {type: string, description: "The resource type of the entry that was not stored, if it is known and supported."}
       title: {type: string, description: The entry that was not stored. Only staff who may read the whole card get it.}
       change: {$ref: "#/components/schemas/ChangeId"}
       card: {$ref: "#/components/schemas/CardId"}

@@ -118,6 +118,7 @@ class ImportGapIT extends MemberApiTestBase {
 
             PlaywrightAssertions.assertThat(record.banner()).containsText("An imported entry was not stored.");
             PlaywrightAssertions.assertThat(record.banner()).containsText(TITLE);
+            PlaywrightAssertions.assertThat(record.banner()).not().containsText("Allergies unknown");
             PlaywrightAssertions.assertThat(record.badge()).hasAttribute("data-state", "partial");
             PlaywrightAssertions.assertThat(record.section("Summary", "Problems"))
                     .containsText("may be incomplete");

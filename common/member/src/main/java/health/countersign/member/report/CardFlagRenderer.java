@@ -9,6 +9,7 @@ import health.countersign.member.access.PrivacyNotice;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.importgap.ImportGapFinder;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ImportGap;
@@ -63,6 +64,9 @@ record CardFlagRenderer(LocalMember self, ResourceAccessPolicy access) {
                 .put("message", ImportGapFinder.message(gap))
                 .put("card", card.value())
                 .put("gap", gap.id().hex());
+        if (ResourceSectionTable.r4().supports(gap.type())) {
+            flag.put("type", gap.type());
+        }
         if (!gap.title().isEmpty()) {
             flag.put("title", gap.title());
         }

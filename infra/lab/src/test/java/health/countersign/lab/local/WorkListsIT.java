@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -131,6 +132,34 @@ class WorkListsIT {
 
         assertThat(page.locator("dialog")).containsText("The message was delivered.");
         assertThat(page.getByText("Find patient")).isHidden();
+    }
+
+    @Test
+    void clerkReviewsAWarningThatTheChartAlsoShows() throws Exception {
+        call(gateways.api(HOSPITAL).resolve("/v1/messages?format=cda"), HOSPITAL, "POST", """
+                <ClinicalDocument xmlns="urn:hl7-org:v3">
+                <id root="2.999.2" extension="NARRATIVE"/><code code="34133-9" codeSystem="2.16.840.1.113883.6.1"/>
+                <effectiveTime value="20260309083000+0000"/>
+                <recordTarget><patientRole><id root="2.999.1" extension="4720"/><patient>
+                <name><given>Nora</given><family>Quist</family></name><birthTime value="19700405"/>
+                </patient></patientRole></recordTarget>
+                <component><structuredBody><component><section>
+                <code code="48765-2" codeSystem="2.16.840.1.113883.6.1"/><title>Allergies</title>
+                <text>Penicillin causes anaphylaxis.</text>
+                </section></component></structuredBody></component></ClinicalDocument>
+                """);
+        eventually(() -> messages("list", "--attention").is(ExitCode.OK, "NARRATIVE", "attention: "));
+        assertThat(service(HOSPITAL, "GET", "/v1/cards/" + card("4720"), "")).contains("entry-not-stored");
+
+        open(HOSPITAL, "warnings");
+        Locator item = page.locator(".worklists li").filter(new Locator.FilterOptions().setHasText("NARRATIVE"));
+        assertThat(item.locator(".attention")).containsText(Pattern.compile("(?i)allerg"));
+        checkAccessibility("warnings");
+        item.getByText("Mark as reviewed").click();
+
+        assertThat(page.locator("main .count")).not().isEmpty();
+        assertThat(item).hasCount(0);
+        assertThat(service(HOSPITAL, "GET", "/v1/gateway/messages?state=delivered", "")).contains("\"reviewed\"");
     }
 
     @Test
