@@ -33,7 +33,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -144,8 +143,8 @@ class WorkListsIT {
                 <name><given>Nora</given><family>Quist</family></name><birthTime value="19700405"/>
                 </patient></patientRole></recordTarget>
                 <component><structuredBody><component><section>
-                <code code="48765-2" codeSystem="2.16.840.1.113883.6.1"/><title>Allergies</title>
-                <text>Penicillin causes anaphylaxis.</text>
+                <code code="11369-6" codeSystem="2.16.840.1.113883.6.1"/><title>Immunizations</title>
+                <text>Tetanus booster in 2024.</text>
                 </section></component></structuredBody></component></ClinicalDocument>
                 """);
         eventually(() -> messages("list", "--attention").is(ExitCode.OK, "NARRATIVE", "attention: "));
@@ -153,13 +152,14 @@ class WorkListsIT {
 
         open(HOSPITAL, "warnings");
         Locator item = page.locator(".worklists li").filter(new Locator.FilterOptions().setHasText("NARRATIVE"));
-        assertThat(item.locator(".attention")).containsText(Pattern.compile("(?i)allerg"));
+        assertThat(item.locator(".attention")).containsText("Not stored");
         checkAccessibility("warnings");
         item.getByText("Mark as reviewed").click();
 
         assertThat(page.locator("main .count")).not().isEmpty();
         assertThat(item).hasCount(0);
-        assertThat(service(HOSPITAL, "GET", "/v1/gateway/messages?state=delivered", "")).contains("\"reviewed\"");
+        assertThat(service(HOSPITAL, "GET", "/v1/gateway/messages?state=delivered", ""))
+                .contains("\"reviewed\"");
     }
 
     @Test
