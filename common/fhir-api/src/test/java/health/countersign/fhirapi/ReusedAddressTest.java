@@ -47,6 +47,22 @@ class ReusedAddressTest extends NightlyExportFixture {
     }
 
     @Test
+    void identicalEntryOfAnotherPatientWithTheSameUrlsIsNotAMove() {
+        for (String patient : List.of(CLEO, DAGNY)) {
+            send(A, List.of(post(EHR + "Patient/1", patient)));
+            String subject = driver.consortium().member(A).read(session -> new ResourceRepository(session)
+                    .findByIdentifier("Patient", patient.equals(CLEO) ? "urn:mrn|Cleo-7" : "urn:mrn|Dagny-7")
+                    .get(0)
+                    .globalReference());
+            String later = statement(1, "Warfarin").replace(uuid(1), subject);
+
+            assertThat(send(A, List.of(post(EHR + "MedicationStatement/1", later)))).containsOnly(WRITTEN);
+        }
+
+        assertThat(drugsByPatient()).containsExactlyInAnyOrder("Cleo Warfarin", "Dagny Warfarin");
+    }
+
+    @Test
     void oneBundleMayUseAUuidForTwoPatientsEntries() {
         List<ObjectNode> both = List.of(
                 post(1, CLEO), post(2, DAGNY), post(9, statement(1, "Warfarin")), post(9, statement(2, "Sertraline")));
@@ -202,7 +218,11 @@ class ReusedAddressTest extends NightlyExportFixture {
     }
 
     private static ObjectNode post(int number, String resource) {
-        return BundleTestDriver.post(uuid(number), BundleTestDriver.tree(resource.replace('\'', '"')));
+        return post(uuid(number), resource);
+    }
+
+    private static ObjectNode post(String fullUrl, String resource) {
+        return BundleTestDriver.post(fullUrl, BundleTestDriver.tree(resource.replace('\'', '"')));
     }
 
     private static String uuid(int number) {

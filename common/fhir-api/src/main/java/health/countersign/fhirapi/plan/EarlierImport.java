@@ -41,22 +41,25 @@ record EarlierImport(
                         .onCard(card, Optional.of(stored.type()), stored.id())
                         .isPresent())
                 .findFirst()
-                .or(() -> storedCard.filter(card -> wasMoved()));
+                .or(() -> storedCard.filter(card -> wasMoved(subjectCard.get())));
     }
 
     /**
      * Returns whether the source system has assigned the unchanged resource to another of its patients. The reviewers
      * refuse that update, so that a person corrects the first patient's record.
      */
-    private boolean wasMoved() {
+    private boolean wasMoved(CardId subjectCard) {
         if (entryPlan.hasPlaceholderUrl()) {
             return false;
         }
         JsonNode earlier = resources.tree(stored);
         JsonNode sent = entryPlan.tree();
-        return !CitableEntryFields.of(sent)
-                        .patient()
-                        .equals(CitableEntryFields.of(earlier).patient())
+        String patient = CitableEntryFields.of(earlier).patient();
+        // If the two Patients have one address too, the exports come from a template and nothing has moved.
+        boolean sharesPatientAddress = CitableEntryFields.of(sent).patient().equals(patient)
+                || resources.ofCard(subjectCard, "Patient").stream()
+                        .anyMatch(other -> patient.equals("Patient/" + other.id()));
+        return !sharesPatientAddress
                 && ServerAssignedFieldRemover.withoutReferences(sent)
                         .equals(ServerAssignedFieldRemover.withoutReferences(earlier))
                 && matcher.isVersionOf(entryPlan, stored);
