@@ -101,7 +101,14 @@ class Hl7v2IT {
         send("T1", "ADT^A01", "19", visit, "AL1|1|DA|PEN", "DG1|1||I21.9^^I10|||W");
         send("T2", "ORU^R01", "19", ORDER, "OBX|1|NM|K||7.9||||||P");
         send("T3", "ADT^A08", "19", visit, "AL1|1|EA|LTX", "DG1|1||K21.9^^I10|||F");
-        send("T4", "ORU^R01", "19", ORDER + "|".repeat(18) + "X");
+        send(
+                "T4",
+                "ADT^A08",
+                "19",
+                visit,
+                "IAM|1|DA|PEN|||U" + "|".repeat(11) + "I",
+                "DG1|1||I21.9^^I10" + "|".repeat(18) + "D");
+        send("T5", "ORU^R01", "19", ORDER + "|".repeat(18) + "X");
 
         eventually(() -> {
             assertThat(resources("19", "Observation"))

@@ -158,10 +158,13 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                             + identifier.path("value").asText())
                     .collect(Collectors.toSet());
             return toParsedMessage(
-                    content, new Acknowledgment(message, Optional.empty(), translation.warnings()), patients);
+                    content,
+                    new Acknowledgment(message, Optional.empty(), translation.warnings()),
+                    patients,
+                    translation.statusWarnings());
         } catch (InvalidMessageException invalid) {
             return toParsedMessage(
-                    content, new Acknowledgment(message, Optional.of(invalid.error()), List.of()), Set.of());
+                    content, new Acknowledgment(message, Optional.of(invalid.error()), List.of()), Set.of(), List.of());
         } catch (RuntimeException fault) {
             // Log the internal error, but still acknowledge the message and store it for investigation.
             LOG.atError()
@@ -172,11 +175,13 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                     Hl7Error.Code.INTERNAL,
                     "",
                     "An internal gateway error occurred. The message was stored for investigation.");
-            return toParsedMessage(content, new Acknowledgment(message, Optional.of(error), List.of()), Set.of());
+            return toParsedMessage(
+                    content, new Acknowledgment(message, Optional.of(error), List.of()), Set.of(), List.of());
         }
     }
 
-    private static ParsedMessage toParsedMessage(Buffer content, Acknowledgment ack, Set<String> patients) {
+    private static ParsedMessage toParsedMessage(
+            Buffer content, Acknowledgment ack, Set<String> patients, List<MessageWarning> warnings) {
         Hl7Message message = ack.message();
         String type = (message.code() + "^" + message.event()).replaceAll("\\^$", "");
         List<String> numbers = Stream.of(message.controlId())
@@ -189,10 +194,7 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                         numbers,
                         patients,
                         ack.error().map(Hl7Error::describe).map(UndeliveredReason::of),
-                        ack.warnings().stream()
-                                .map(Hl7Error::describe)
-                                .map(MessageWarning::routine)
-                                .toList()),
+                        warnings),
                 ack);
     }
 
@@ -234,6 +236,6 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
             PatientResourceUpdates update, Optional<OriginalMessage> original, FhirServer fhir) {
         return update.former()
                 .map(former -> new PatientMergeWriter(fhir, update, former, defaults.organization()).run())
-                .orElseGet(() -> new PatientDataWriter(fhir, update, defaults.organization(), original).run());
+                .orElseGet(() -> new PatientDataWriter(fhir, update, defaults.organization(), original, true).run());
     }
 }

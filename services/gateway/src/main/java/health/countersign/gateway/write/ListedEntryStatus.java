@@ -36,6 +36,7 @@ public final class ListedEntryStatus {
                     .forEach(entry::remove);
         }
         listing.write(entry, true);
+        Uncertainty.clear(entry);
         if (isAllergy(entry)
                 && !entry.has(CLINICAL)
                 && !code(entry, VERIFICATION).equals(ERROR)) {
@@ -44,16 +45,22 @@ public final class ListedEntryStatus {
     }
 
     /**
-     * Records that the sender no longer lists the entry, and retracts the entry if nobody else lists it.
+     * Records that the sender has withdrawn the entry explicitly, and retracts the entry if nobody else lists it.
      *
-     * @param erroneous whether the sender deleted the entry explicitly. An allergy that is merely missing from a list
-     *     becomes inactive instead of entered in error, because the message does not give a reason.
+     * @param erroneous whether the entry was never true. Otherwise, an allergy becomes inactive.
      */
     public static void withdraw(ObjectNode entry, SenderListing listing, boolean erroneous) {
         listing.write(entry, false);
         if (!SenderListing.isListed(entry) && !isEnteredInError(entry)) {
             retract(entry, erroneous);
+            Uncertainty.clear(entry);
         }
+    }
+
+    /** Returns whether an allergy or diagnosis has neither ended nor been ruled out. */
+    static boolean isCurrent(JsonNode entry) {
+        return !code(entry, CLINICAL).matches("inactive|resolved")
+                && !code(entry, VERIFICATION).matches("refuted|" + ERROR);
     }
 
     /** Returns whether an entry of any type is marked as entered in error. */

@@ -13,6 +13,10 @@ final class ObservationTime {
         return inUtc(resource.path("effectiveDateTime").asText());
     }
 
+    static boolean isSame(JsonNode one, JsonNode other) {
+        return of(one).equals(of(other));
+    }
+
     /** Converts a FHIR dateTime to UTC. A value without a time of day is returned unchanged. */
     static String inUtc(String dateTime) {
         try {

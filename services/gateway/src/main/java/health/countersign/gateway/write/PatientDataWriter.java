@@ -6,6 +6,7 @@ import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -24,9 +25,14 @@ import java.util.stream.Stream;
  * Writes a message's data about one patient. It looks up the Patient and the existing resources, and sends the updates.
  *
  * @param original the message to store with the entries that it changes
+ * @param reportsRetractions whether the result names the entries that the updates retract or make uncertain
  */
 public record PatientDataWriter(
-        FhirServer fhir, PatientResourceUpdates subject, String organization, Optional<OriginalMessage> original) {
+        FhirServer fhir,
+        PatientResourceUpdates subject,
+        String organization,
+        Optional<OriginalMessage> original,
+        boolean reportsRetractions) {
     /** The code with which the FHIR server refuses a transaction that it cannot commit atomically. */
     static final String TRANSACTION_DIVIDED = "transaction-divided";
 
@@ -35,9 +41,9 @@ public record PatientDataWriter(
     private static final String CONDITION = "Condition";
     private static final String OBSERVATION = "Observation";
 
-    /** Creates a writer that stores no original message. */
+    /** Creates a writer that stores no original message, and leaves it to the caller to report retractions. */
     public PatientDataWriter(FhirServer fhir, PatientResourceUpdates subject, String organization) {
-        this(fhir, subject, organization, Optional.empty());
+        this(fhir, subject, organization, Optional.empty(), false);
     }
 
     /**
@@ -129,7 +135,7 @@ public record PatientDataWriter(
             if (entry.identifiers().isEmpty()) {
                 wanted.computeIfAbsent(List.of(entry.type(), "_id"), search -> new LinkedHashSet<>())
                         .addAll(patients.stream()
-                                .flatMap(each -> UpdateBundleBuilder.candidateIds(each, entry))
+                                .flatMap(each -> EntryIdSelector.candidateIds(each, entry))
                                 .toList());
             } else if (subject.role() != PatientResourceUpdates.Role.NEEDS) {
                 entry.identifiers()
@@ -155,8 +161,7 @@ public record PatientDataWriter(
                 .collect(Collectors.toSet());
         // A correction may give the time of a repeated test with another UTC offset, so that no derived id finds it.
         boolean corrects = subject.entries().stream()
-                .anyMatch(
-                        entry -> entry.type().equals(OBSERVATION) && UpdateBundleBuilder.isCorrection(entry.create()));
+                .anyMatch(entry -> entry.type().equals(OBSERVATION) && ResultStatus.isCorrection(entry.create()));
         if (subject.entries().stream().anyMatch(entry -> entry.type().equals(ALLERGY))) {
             wanted.put(List.of(ALLERGY, "patient"), Set.of(patient));
         }
@@ -173,7 +178,21 @@ public record PatientDataWriter(
                                 .toList());
             }
         }
+        wanted.put(List.of("Specimen", "_id"), missingSpecimens(found));
         return wanted;
+    }
+
+    /** Returns the ids of the specimens of stored results, if the message has not found them. It may mean others. */
+    private Set<String> missingSpecimens(List<ObjectNode> found) {
+        if (subject.entries().stream().allMatch(entry -> entry.specimenType().isEmpty())) {
+            return Set.of();
+        }
+        Set<String> known = found.stream().map(UpdateBundleBuilder::path).collect(Collectors.toSet());
+        return found.stream()
+                .map(result -> result.at("/specimen/reference").asText())
+                .filter(path -> path.matches("Specimen/[\\w.-]+") && !known.contains(path))
+                .map(path -> path.substring(path.indexOf('/') + 1))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /**
@@ -215,7 +234,20 @@ public record PatientDataWriter(
     private Future<DeliveryResult> write(UpdateBundleBuilder builder) {
         builder.addAll(subject.entries());
         return original.map(message -> new OriginalMessageWriter(fhir, message, builder, organization).run())
-                .orElseGet(() -> write(fhir, builder.resources()));
+                .orElseGet(() -> write(fhir, builder.resources()))
+                .map(result -> result.state() == MessageState.REFUSED
+                                && result.entries().isEmpty()
+                        ? result
+                        : result.withWarnings(builder.warnings()).withWarnings(retractions(builder)));
+    }
+
+    private List<MessageWarning> retractions(UpdateBundleBuilder builder) {
+        if (!reportsRetractions) {
+            return List.of();
+        }
+        Optional<String> path =
+                original.map(message -> UpdateBundleBuilder.path(message.placeholder(organization, builder.patient())));
+        return new RetractionReporter(builder, path).warnings();
     }
 
     private String firstIdentifier() {

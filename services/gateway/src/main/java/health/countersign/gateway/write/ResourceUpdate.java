@@ -3,10 +3,12 @@ package health.countersign.gateway.write;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.gateway.journal.MessageWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +28,10 @@ public final class ResourceUpdate {
     private final List<Consumer<ObjectNode>> edits = new ArrayList<>();
     private String code = "";
     private String display = "";
+    private String alternativeKey = "";
+    private String specimenType = "";
+    private Optional<OrderChange> orderChange = Optional.empty();
+    private Optional<MessageWarning> warningIfUnknown = Optional.empty();
     private Optional<SenderListing> listing = Optional.empty();
     private Extent extent = Extent.PART;
     private Optional<ParentResult> parent = Optional.empty();
@@ -86,7 +92,7 @@ public final class ResourceUpdate {
         return display;
     }
 
-    /** Returns the sender's statement, if the resource is a report, a result, an allergy or a diagnosis. */
+    /** Returns the sender's statement, if the resource is a report, result, allergy, diagnosis or prescription. */
     public Optional<SenderListing> listing() {
         return listing;
     }
@@ -101,6 +107,46 @@ public final class ResourceUpdate {
 
     public Optional<Conclusion> conclusion() {
         return conclusion;
+    }
+
+    String alternativeKey() {
+        return alternativeKey;
+    }
+
+    String specimenType() {
+        return specimenType;
+    }
+
+    Optional<OrderChange> orderChange() {
+        return orderChange;
+    }
+
+    Optional<MessageWarning> warningIfUnknown() {
+        return warningIfUnknown;
+    }
+
+    /** Sets the key to use if a resource that this update does not match already has the id of the normal key. */
+    public ResourceUpdate orKey(String other) {
+        alternativeKey = other;
+        return this;
+    }
+
+    /** Keeps a result apart from stored results whose specimen has another type than the one with this code or name. */
+    public ResourceUpdate ofSpecimenType(String codeOrName) {
+        specimenType = codeOrName;
+        return this;
+    }
+
+    /** Makes this update apply only to the stored order that the change means. */
+    public ResourceUpdate changingOrder(OrderChange change) {
+        orderChange = Optional.of(change);
+        return this;
+    }
+
+    /** Keeps this update from creating the resource. If no stored resource matches, the warning is reported instead. */
+    public ResourceUpdate onlyIfStored(MessageWarning warning) {
+        warningIfUnknown = Optional.of(warning);
+        return this;
     }
 
     public ResourceUpdate displayedAs(String text) {
@@ -180,6 +226,18 @@ public final class ResourceUpdate {
     public ResourceUpdate edit(Consumer<ObjectNode> edit) {
         edits.add(edit);
         return this;
+    }
+
+    /** Protects the given elements from the edits so far, if the stored resource has them and meets the condition. */
+    public ResourceUpdate keep(Predicate<JsonNode> condition, String... elements) {
+        List<Consumer<ObjectNode>> earlier = List.copyOf(edits);
+        edits.clear();
+        return edit(resource -> {
+            ObjectNode kept =
+                    condition.test(resource) ? resource.deepCopy().retain(elements) : FhirJsonBuilder.object();
+            earlier.forEach(edit -> edit.accept(resource));
+            resource.setAll(kept);
+        });
     }
 
     /** Sets an element to a value that {@link FhirJsonBuilder#node} accepts. An empty value has no effect. */

@@ -14,25 +14,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Retracts the entries that a sender wrote earlier, and that are missing from the report, allergy list or diagnosis
- * list that it sends now. It retracts nothing that another sender or organization wrote, and nothing newer than the
- * message.
+ * Applies a repeated report or list to the entries that its sender wrote earlier. Only a cancellation or a new version
+ * of a text retracts an entry that the message does not repeat. Any other omitted entry stays valid, and is marked as
+ * uncertain. The planner changes nothing that another sender or organization wrote, and nothing newer than the message.
  */
 final class RetractionPlanner {
-    private static final String TYPE = "resourceType";
     private static final String STATUS = "status";
     private static final String RESULT = "result";
     private static final String REFERENCE = "reference";
     private static final String ISSUED = "issued";
     private static final String ERROR = "entered-in-error";
     private static final String CANCELLED = "cancelled";
-    private static final String ALLERGY = "AllergyIntolerance";
+    private static final String OMITTED = "A later version of the report omits it, but does not delete it.";
 
-    private final String patient;
     private final Map<String, ObjectNode> stored;
     private final Map<String, ObjectNode> current;
     private final Consumer<ObjectNode> writer;
     private final EntryOwnership ownership;
+    private final ListOmissionPlanner lists;
+    private final Set<String> retracted = new HashSet<>();
     private final List<Item> items = new ArrayList<>();
     private final Map<String, Item> itemsByPath = new HashMap<>();
 
@@ -60,11 +60,11 @@ final class RetractionPlanner {
             Map<String, ObjectNode> stored,
             Map<String, ObjectNode> current,
             Consumer<ObjectNode> writer) {
-        this.patient = patient;
         this.stored = stored;
         this.current = current;
         this.writer = writer;
         this.ownership = new EntryOwnership(stored);
+        this.lists = new ListOmissionPlanner(patient, current, writer, ownership);
     }
 
     void add(Item item) {
@@ -74,14 +74,12 @@ final class RetractionPlanner {
 
     /** Returns a copy of an allergy or diagnosis in which another organization that wrote it also lists it. */
     ObjectNode withAuthor(ObjectNode resource, SenderListing listing) {
-        ObjectNode copy = resource.deepCopy();
-        if (Set.of(ALLERGY, "Condition").contains(resource.path(TYPE).asText())) {
-            ownership
-                    .author(resource)
-                    .filter(author -> !author.equals(listing.organization()))
-                    .ifPresent(author -> SenderListing.addAuthor(copy, author));
-        }
-        return copy;
+        return lists.withAuthor(resource, listing);
+    }
+
+    /** Returns whether the planner has retracted or canceled the result with the given path. */
+    boolean isRetracted(String path) {
+        return retracted.contains(path);
     }
 
     /** Writes the retractions. Call it once, after all entries of the message have been added. */
@@ -95,59 +93,14 @@ final class RetractionPlanner {
                         retractResults(report);
                     }
                 });
-        Stream.of(ALLERGY, "Condition")
-                .flatMap(type -> ofType(type).limit(1))
-                .filter(first -> first.update().extent() == Extent.WHOLE)
-                .forEach(this::withdrawOmitted);
-        ofType(ALLERGY).findFirst().ifPresent(this::withdrawContradictedDenials);
+        Stream.of("AllergyIntolerance", "Condition")
+                .map(type -> ofType(type).toList())
+                .filter(list -> !list.isEmpty())
+                .forEach(lists::plan);
     }
 
     private Stream<Item> ofType(String type) {
         return items.stream().filter(item -> item.update().type().equals(type));
-    }
-
-    /** Returns the patient's entries of the same type and visit as the given entry. */
-    private List<Map.Entry<String, ObjectNode>> siblings(Item item) {
-        return current.entrySet().stream()
-                .filter(entry -> Stream.of(TYPE, "encounter")
-                        .allMatch(name ->
-                                entry.getValue().path(name).equals(item.sent().path(name))))
-                .filter(entry -> Stream.of("/patient/reference", "/subject/reference")
-                        .anyMatch(
-                                subject -> entry.getValue().at(subject).asText().equals("Patient/" + patient)))
-                .map(entry -> Map.entry(entry.getKey(), entry.getValue()))
-                .toList();
-    }
-
-    private void withdrawOmitted(Item first) {
-        SenderListing listing = first.listing();
-        List<Map.Entry<String, ObjectNode>> siblings = siblings(first);
-        if (siblings.stream().noneMatch(entry -> listing.isOlderThan(entry.getValue()))) {
-            siblings.stream()
-                    .filter(entry -> !itemsByPath.containsKey(entry.getKey()) && listing.lists(entry.getValue()))
-                    .forEach(entry -> withdraw(entry.getValue(), listing));
-        }
-    }
-
-    /** Withdraws a statement such as "No known allergies" if the same sender lists an allergy that it denies. */
-    private void withdrawContradictedDenials(Item first) {
-        Map<Boolean, List<ObjectNode>> byDenial = siblings(first).stream()
-                .map(Map.Entry::getValue)
-                .filter(first.listing()::lists)
-                .collect(Collectors.partitioningBy(
-                        entry -> ListedEntryStatus.deniedCategory(entry).isPresent()));
-        for (ObjectNode denial : byDenial.get(true)) {
-            String category = ListedEntryStatus.deniedCategory(denial).orElseThrow();
-            if (byDenial.get(false).stream().anyMatch(allergy -> ListedEntryStatus.mayBelongTo(allergy, category))) {
-                withdraw(denial, first.listing());
-            }
-        }
-    }
-
-    private void withdraw(ObjectNode entry, SenderListing listing) {
-        ObjectNode next = withAuthor(entry, listing);
-        ListedEntryStatus.withdraw(next, listing, false);
-        writer.accept(next);
     }
 
     private void retractResults(Item report) {
@@ -161,7 +114,7 @@ final class RetractionPlanner {
                 .flatMap(item -> Stream.of(item.sent(), stored.getOrDefault(item.path(), item.sent())))
                 .map(ObservationTime::of)
                 .collect(Collectors.toSet());
-        Set<String> texts = completeTexts(report);
+        Map<String, JsonNode> texts = completeTexts(report);
         // A final message that repeats no stored result completes the report instead of replacing it.
         boolean repeats = report.sent().path(STATUS).asText().equals("corrected")
                 || sent.stream().anyMatch(item -> stored.containsKey(item.path()));
@@ -171,30 +124,46 @@ final class RetractionPlanner {
             if (result == null || itemsByPath.containsKey(path) || !isRetractable(result, report)) {
                 continue;
             }
-            boolean replaced =
-                    (extent == Extent.WHOLE && repeats) || (result.has("valueString") && texts.contains(code(result)));
+            boolean isLine = result.has("valueString") && texts.containsKey(code(result));
+            boolean omitted =
+                    (isLine || (extent == Extent.WHOLE && repeats)) && times.contains(ObservationTime.of(result));
             if (extent == Extent.CANCELLATION) {
                 retractResult(result, CANCELLED, report);
-            } else if (replaced && times.contains(ObservationTime.of(result))) {
+            } else if (omitted && isLine && replacesLine(report.sent(), texts.get(code(result)), result)) {
                 retractResult(result, ERROR, report);
                 removed.add(path);
+            } else if (omitted) {
+                markOmitted(result);
             }
         }
         setResults(report.path(), results(current.get(report.path())).stream().filter(path -> !removed.contains(path)));
     }
 
-    /** Returns the codes of the text results that the message has from their first line on. */
-    private Set<String> completeTexts(Item report) {
+    /** Returns whether a new version of a text explicitly takes the place of a line that it no longer has. */
+    private static boolean replacesLine(JsonNode report, JsonNode firstLine, JsonNode line) {
+        return !ResultStatus.isCritical(line)
+                && (ResultStatus.isCorrection(report)
+                        || ResultStatus.isCorrection(firstLine)
+                        || (ResultStatus.isPreliminary(line) && ResultStatus.isConcluded(firstLine)));
+    }
+
+    private void markOmitted(ObjectNode result) {
+        ObjectNode next = result.deepCopy();
+        Uncertainty.mark(next, OMITTED);
+        writer.accept(next);
+    }
+
+    /** Returns the first line of each text that the message has from its first line on, by its code. */
+    private Map<String, JsonNode> completeTexts(Item report) {
         return results(report.sent()).stream()
                 .map(itemsByPath::get)
-                .filter(item -> item.update().extent() == Extent.TEXT && isValid(item.sent()))
-                .map(item -> code(item.sent()))
-                .collect(Collectors.toSet());
+                .filter(item -> item.update().extent() == Extent.TEXT && ResultStatus.isValid(item.sent()))
+                .collect(Collectors.toMap(item -> code(item.sent()), Item::sent, (first, later) -> first));
     }
 
     /** Returns whether a result is valid, was last written by this organization, and is not newer than the report. */
     private boolean isRetractable(ObjectNode result, Item report) {
-        return isValid(result)
+        return ResultStatus.isValid(result)
                 && ownership.belongsTo(result, report.listing().organization())
                 && (report.listing().lists(result) || !SenderListing.isListed(result))
                 && !isOlder(report.update(), report.sent(), result);
@@ -206,6 +175,8 @@ final class RetractionPlanner {
             next.set(ISSUED, report.sent().get(ISSUED));
         }
         report.listing().write(next, false);
+        Uncertainty.clear(next);
+        retracted.add(UpdateBundleBuilder.path(next));
         writer.accept(next);
     }
 
@@ -216,24 +187,27 @@ final class RetractionPlanner {
      */
     private void addLateResults(Item report) {
         ObjectNode newer = current.get(report.path());
-        Set<String> texts = completeTexts(report);
-        Set<List<String>> replaced = results(stored.get(report.path())).stream()
-                .filter(path -> stored.containsKey(path) && report.listing().isOlderThan(stored.get(path)))
-                .map(path -> List.of(code(stored.get(path)), ObservationTime.of(stored.get(path))))
-                .collect(Collectors.toSet());
+        Set<String> texts = completeTexts(report).keySet();
+        Map<List<String>, JsonNode> newerLines = results(stored.get(report.path())).stream()
+                .map(stored::get)
+                .filter(result -> result != null && report.listing().isOlderThan(result))
+                .collect(Collectors.toMap(RetractionPlanner::codeAndTime, result -> result, (first, later) -> first));
         List<String> added = new ArrayList<>();
         for (String path : results(report.sent())) {
             ObjectNode result = current.get(path);
             if (stored.containsKey(path)) {
                 continue;
             }
-            if (texts.contains(code(result)) && replaced.contains(List.of(code(result), ObservationTime.of(result)))) {
+            JsonNode firstLine = texts.contains(code(result)) ? newerLines.get(codeAndTime(result)) : null;
+            if (firstLine != null && replacesLine(newer, firstLine, result)) {
                 retractResult(result, ERROR, report);
-            } else {
-                added.add(path);
-                if (newer.path(STATUS).asText().equals(CANCELLED)) {
-                    retractResult(result, CANCELLED, report);
-                }
+                continue;
+            }
+            added.add(path);
+            if (newer.path(STATUS).asText().equals(CANCELLED)) {
+                retractResult(result, CANCELLED, report);
+            } else if (firstLine != null) {
+                markOmitted(result);
             }
         }
         setResults(report.path(), Stream.concat(results(newer).stream(), added.stream()));
@@ -278,8 +252,8 @@ final class RetractionPlanner {
         return report.path(RESULT).findValuesAsText(REFERENCE);
     }
 
-    private static boolean isValid(JsonNode result) {
-        return !Set.of(ERROR, CANCELLED).contains(result.path(STATUS).asText());
+    private static List<String> codeAndTime(JsonNode result) {
+        return List.of(code(result), ObservationTime.of(result));
     }
 
     private static String code(JsonNode result) {

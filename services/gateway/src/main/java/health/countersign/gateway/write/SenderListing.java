@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The statement of one sender that an entry is part of its report, allergy list or diagnosis list. The entry stores one
- * extension for each sender, because several senders can list the same allergy or diagnosis.
+ * The statement of one sender that an entry is part of its report, allergy list, diagnosis list or orders. The entry
+ * stores one extension for each sender, because several senders can list the same allergy or diagnosis.
  *
  * @param organization the organization whose gateway received the message
  * @param sender the sending application and facility; empty for an organization that wrote the entry in another way
@@ -50,6 +50,19 @@ public record SenderListing(String organization, String sender, Optional<String>
     /** Returns whether this sender currently lists the resource. */
     public boolean lists(JsonNode resource) {
         return all(resource).filter(this::isOwn).anyMatch(SenderListing::isActive);
+    }
+
+    /** Returns whether this sender lists the resource, or has listed it before. */
+    boolean hasListed(JsonNode resource) {
+        return all(resource).anyMatch(this::isOwn);
+    }
+
+    /** Returns whether the resource names its senders, and none of them belongs to the organization. */
+    static boolean isOnlyFromOthers(JsonNode resource, String organization) {
+        return all(resource).findAny().isPresent()
+                && all(resource)
+                        .noneMatch(
+                                listing -> part(listing, ORGANIZATION).asText().equals(organization));
     }
 
     /** Returns whether any sender or organization currently lists the resource. */

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.journal.MessageWarning;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,9 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,17 +27,10 @@ public final class UpdateBundleBuilder {
     private static final String TYPE = "resourceType";
     private static final String REFERENCE = "reference";
     private static final String REPORT = "DiagnosticReport";
+    private static final String SPECIMEN = "specimen";
     private static final String TIME = "effectiveDateTime";
 
-    /**
-     * Ranks the statuses of a lab result in the order in which a result reaches them. For example, {@code final} ranks
-     * above {@code preliminary}. Statuses that are not listed have no rank.
-     */
-    private static final Map<String, Integer> STATUS_RANKS =
-            Map.of("registered", 0, "partial", 1, "preliminary", 1, "final", 2, "amended", 3, "corrected", 3);
-
     private final String patient;
-    private final List<String> patients;
 
     /**
      * The current state of each resource, keyed by {@code Type/id}. It is the stored version plus any updates from this
@@ -47,12 +40,12 @@ public final class UpdateBundleBuilder {
 
     private final Map<String, ObjectNode> storedVersions;
 
-    /** The observation times of the stored resources as they are written, grouped by the instant that they denote. */
-    private final Map<String, Set<String>> storedTimes;
-
     private final Set<String> mentioned = new HashSet<>();
     private final Set<String> written = new LinkedHashSet<>();
     private final Map<String, ObjectNode> references = new HashMap<>();
+    private final Set<MessageWarning> warnings = new LinkedHashSet<>();
+    private final OrderMatcher orders = new OrderMatcher(current, this::add, warnings::add);
+    private final EntryIdSelector ids;
     private final RetractionPlanner retractions;
 
     public UpdateBundleBuilder(String patient, List<ObjectNode> stored) {
@@ -61,15 +54,10 @@ public final class UpdateBundleBuilder {
 
     /** Creates a builder for the first of the given Patients, into which the others were merged. */
     public UpdateBundleBuilder(List<String> patients, List<ObjectNode> stored) {
-        this.patients = patients;
         this.patient = patients.get(0);
         stored.forEach(resource -> current.put(path(resource), resource));
         this.storedVersions = Map.copyOf(current);
-        this.storedTimes = stored.stream()
-                .collect(Collectors.groupingBy(
-                        ObservationTime::of,
-                        Collectors.mapping(
-                                resource -> resource.path(TIME).asText(), Collectors.toCollection(TreeSet::new))));
+        this.ids = new EntryIdSelector(patients, storedVersions, current, written);
         this.retractions = new RetractionPlanner(patient, storedVersions, current, this::add);
         references.put("@Patient", reference("Patient/" + patient));
     }
@@ -79,58 +67,6 @@ public final class UpdateBundleBuilder {
         return UUID.nameUUIDFromBytes(
                         String.join("\n", "hl7v2", owner, type, key).getBytes(UTF_8))
                 .toString();
-    }
-
-    /**
-     * Returns the ids under which a resource might already be stored. Most resources have one possible id. An
-     * Observation has three, because a lab test can be repeated:
-     *
-     * <ol>
-     *   <li>The normal id, which is derived from {@link ResourceUpdate#key}.
-     *   <li>The id for a repeat of the test, which is derived from the test and its effective time.
-     *   <li>The id for the first result of the test. It differs from the normal id only if the message contains the
-     *       test more than once.
-     * </ol>
-     */
-    static List<String> ids(String patient, ResourceUpdate entry) {
-        return ids(patient, entry, entry.create().path(TIME).asText());
-    }
-
-    private static List<String> ids(String patient, ResourceUpdate entry, String time) {
-        String id = id(patient, entry.type(), entry.key());
-        if (!entry.type().equals("Observation")) {
-            return List.of(id);
-        }
-        String test = entry.key().replaceFirst("\\|#\\d+$", "");
-        return List.of(id, id(patient, entry.type(), test + "|at " + time), id(patient, entry.type(), test));
-    }
-
-    /** Returns the ids under which an earlier release might have stored an entry that has a parent result. */
-    static List<String> formerIds(String patient, ResourceUpdate entry) {
-        return entry.parent().stream()
-                .flatMap(parent -> parent.formerKeys().stream())
-                .map(key -> id(patient, entry.type(), key))
-                .toList();
-    }
-
-    /** Returns all ids under which an entry might be stored for a Patient. */
-    static Stream<String> candidateIds(String patient, ResourceUpdate entry) {
-        return Stream.concat(ids(patient, entry).stream(), formerIds(patient, entry).stream());
-    }
-
-    /**
-     * Returns the Patient for whom an entry was first written. An allergy or a diagnosis is identified only by its
-     * code, so it never updates an entry of a merged Patient. If the merge is undone, both lists are then still intact.
-     */
-    private String owner(ResourceUpdate entry) {
-        if (patients.size() == 1 || Set.of("AllergyIntolerance", "Condition").contains(entry.type())) {
-            return patient;
-        }
-        return patients.stream()
-                .filter(each ->
-                        candidateIds(each, entry).anyMatch(id -> storedVersions.containsKey(entry.type() + "/" + id)))
-                .findFirst()
-                .orElse(patient);
     }
 
     /** Adds the updates of a message, and retracts the stored entries that the message replaces. */
@@ -160,36 +96,74 @@ public final class UpdateBundleBuilder {
             addReference(entry, matches);
             return;
         }
-        List<String> ids = matches.isEmpty()
-                ? List.of(id(entry))
-                : matches.stream().map(resource -> resource.path("id").asText()).toList();
-        references.put(entry.placeholder(), reference(entry.type() + "/" + ids.get(0)));
-        for (String id : ids) {
-            ObjectNode before = current.getOrDefault(
-                    entry.type() + "/" + id,
-                    FhirServer.JSON.createObjectNode().put(TYPE, entry.type()).put("id", id));
-            ObjectNode next = resolveReferences(entry.applyTo(entry.listing()
-                    .map(listing -> retractions.withAuthor(before, listing))
-                    .orElse(before)));
-            if (before.has(TIME) && hasSameTime(next, before)) {
-                // The id may be derived from this text, so the time keeps its UTC offset.
-                next.set(TIME, before.get(TIME));
-            }
-            boolean outdated = isOutdated(entry, next, before);
-            if (!outdated) {
-                add(next);
-            }
-            if (entry.listing().isPresent()) {
-                retractions.add(
-                        new RetractionPlanner.Item(path(next), entry, resolveReferences(entry.create()), outdated));
-            }
+        OrderMatcher.Selection selection = entry.orderChange()
+                .map(change -> orders.select(entry, change))
+                .orElseGet(() -> new OrderMatcher.Selection(
+                        matches, entry.warningIfUnknown().isEmpty()));
+        if (selection.resources().isEmpty() && !selection.creates()) {
+            entry.warningIfUnknown().ifPresent(warnings::add);
+            addReference(entry, List.of());
+            return;
+        }
+        List<String> targets = selection.resources().isEmpty()
+                ? List.of(ids.select(entry))
+                : selection.resources().stream()
+                        .map(resource -> resource.path("id").asText())
+                        .toList();
+        references.put(entry.placeholder(), reference(entry.type() + "/" + targets.get(0)));
+        targets.forEach(id -> apply(entry, id));
+    }
+
+    private void apply(ResourceUpdate entry, String id) {
+        ObjectNode before = current.getOrDefault(
+                entry.type() + "/" + id,
+                FhirServer.JSON.createObjectNode().put(TYPE, entry.type()).put("id", id));
+        ObjectNode next = resolveReferences(entry.applyTo(entry.listing()
+                .map(listing -> retractions.withAuthor(before, listing))
+                .orElse(before)));
+        if (before.has(TIME) && ObservationTime.isSame(next, before)) {
+            // The id may be derived from this text, so the time keeps its UTC offset.
+            next.set(TIME, before.get(TIME));
+        }
+        inheritSpecimen(next);
+        inheritLabel(next);
+        boolean dropsValue = ResultStatus.dropsValue(before, next);
+        if (dropsValue) {
+            warnings.add(MessageWarning.routine(
+                    "The message repeats " + EntryNames.describe(before) + " without a value. The value was kept."));
+        }
+        boolean outdated = dropsValue || isOutdated(entry, next, before);
+        if (!outdated) {
+            add(next);
+        }
+        if (entry.listing().isPresent()) {
+            retractions.add(new RetractionPlanner.Item(path(next), entry, resolveReferences(entry.create()), outdated));
+        }
+    }
+
+    /** Gives a result such as a susceptibility the specimen of the result that it describes. */
+    private void inheritSpecimen(ObjectNode result) {
+        ObjectNode parent = current.get(result.at("/derivedFrom/0/reference").asText());
+        if (parent != null && parent.has(SPECIMEN) && !result.has(SPECIMEN)) {
+            result.set(SPECIMEN, parent.get(SPECIMEN).deepCopy());
+        }
+    }
+
+    /** Makes an addendum at least as restricted as the document that it adds to. */
+    private void inheritLabel(ObjectNode document) {
+        ObjectNode parent =
+                current.get(document.at("/relatesTo/0/target/reference").asText());
+        if (parent != null && document.at("/relatesTo/0/code").asText().equals("appends")) {
+            ConfidentialityCodes.highest(
+                            Stream.of(parent, document).flatMap(each -> ConfidentialityCodes.ofResource(each).stream()))
+                    .ifPresent(code -> document.set("meta", ConfidentialityCodes.labeledMeta(document, code)));
         }
     }
 
     private void addReference(ResourceUpdate entry, List<ObjectNode> matches) {
         ObjectNode logical = FhirServer.JSON.createObjectNode().put("type", entry.type());
         if (entry.identifiers().isEmpty()) {
-            String path = entry.type() + "/" + id(owner(entry), entry.type(), entry.key());
+            String path = entry.type() + "/" + id(ids.owner(entry), entry.type(), entry.key());
             references.putIfAbsent(
                     entry.placeholder(),
                     current.containsKey(path) ? reference(path) : logical.put("display", entry.display()));
@@ -197,72 +171,6 @@ public final class UpdateBundleBuilder {
             logical.set("identifier", entry.identifiers().get(0));
             references.put(entry.placeholder(), matches.size() == 1 ? reference(path(matches.get(0))) : logical);
         }
-    }
-
-    /**
-     * Chooses the id of the resource to write. A lab test that is repeated at another time gets its own id, because it
-     * is a new result and not a correction.
-     */
-    private String id(ResourceUpdate entry) {
-        // A stored repeat may have the same time with another UTC offset, and its id is derived from that text.
-        List<String> ids = storedTimes.getOrDefault(ObservationTime.of(entry.create()), Set.of()).stream()
-                .map(time -> ids(owner(entry), entry, time))
-                .filter(candidates ->
-                        candidates.size() > 1 && current.containsKey(entry.type() + "/" + candidates.get(1)))
-                .findFirst()
-                .orElseGet(() -> ids(owner(entry), entry));
-        Optional<String> former = entry.parent()
-                .filter(parent -> !current.containsKey(entry.type() + "/" + ids.get(0)))
-                .flatMap(parent -> formerId(entry, parent));
-        if (former.isPresent() || ids.size() == 1) {
-            return former.orElse(ids.get(0));
-        }
-        String timed = entry.type() + "/" + ids.get(1);
-        String first = entry.type() + "/" + ids.get(2);
-        ObjectNode incoming = entry.create();
-        if (current.containsKey(timed) || !current.containsKey(first)) {
-            return current.containsKey(timed) && !written.contains(timed) ? ids.get(1) : ids.get(0);
-        }
-        ObjectNode earlier = current.get(first);
-        boolean otherTime = incoming.has(TIME) && earlier.has(TIME) && !hasSameTime(incoming, earlier);
-        return otherTime && (written.contains(first) || !corrects(entry, incoming, earlier)) ? ids.get(1) : ids.get(0);
-    }
-
-    /**
-     * Returns the id under which an earlier release stored the entry. The stored entry must name the same parent
-     * result. If it names none, the message must show that it belongs to this parent.
-     */
-    private Optional<String> formerId(ResourceUpdate entry, ParentResult parent) {
-        Optional<String> adoptable = parent.adoptableKey().map(key -> id(owner(entry), entry.type(), key));
-        Map<String, Optional<String>> parents = new LinkedHashMap<>();
-        for (String id : formerIds(owner(entry), entry)) {
-            String path = entry.type() + "/" + id;
-            if (current.containsKey(path) && !written.contains(path)) {
-                parents.put(id, ParentResult.keyOf(current.get(path)));
-            }
-        }
-        return parents.keySet().stream()
-                .filter(id -> parents.get(id).equals(Optional.of(parent.key())))
-                .findFirst()
-                .or(() -> adoptable.filter(id -> parents.containsKey(id)
-                        && parents.get(id).isEmpty()
-                        && !SenderListing.isListed(current.get(entry.type() + "/" + id))));
-    }
-
-    /**
-     * Returns whether a result replaces a stored result that has another observation time. It does if its status says
-     * so, if the stored result was only announced, or if it concludes a preliminary result of the same specimen.
-     */
-    private boolean corrects(ResourceUpdate entry, ObjectNode incoming, ObjectNode earlier) {
-        if (isCorrection(incoming) || statusRank(earlier) == STATUS_RANKS.get("registered")) {
-            return true;
-        }
-        return statusRank(earlier) < STATUS_RANKS.get("final")
-                && entry.conclusion().stream().anyMatch(report -> {
-                    ObjectNode stored = current.get(REPORT + "/" + id(owner(entry), REPORT, report.reportKey()));
-                    return stored != null
-                            && ObservationTime.of(stored).equals(ObservationTime.inUtc(report.observed()));
-                });
     }
 
     /**
@@ -276,24 +184,12 @@ public final class UpdateBundleBuilder {
                     .filter(listing -> listing.isOlderThan(before))
                     .isPresent();
         }
-        if (statusRank(next) < 0 || statusRank(before) < 0 || statusRank(next) == statusRank(before)) {
+        int nextRank = ResultStatus.rank(next);
+        int storedRank = ResultStatus.rank(before);
+        if (nextRank < 0 || storedRank < 0 || nextRank == storedRank) {
             return RetractionPlanner.isOlder(entry, next, before);
         }
-        return statusRank(next) < statusRank(before) && RetractionPlanner.compareIssued(next, before) <= 0;
-    }
-
-    /** Returns whether the status of a result says that it corrects or withdraws an earlier one. */
-    static boolean isCorrection(JsonNode result) {
-        return statusRank(result) > STATUS_RANKS.get("final")
-                || result.path("status").asText().equals("entered-in-error");
-    }
-
-    private static boolean hasSameTime(JsonNode one, JsonNode other) {
-        return ObservationTime.of(one).equals(ObservationTime.of(other));
-    }
-
-    private static int statusRank(JsonNode result) {
-        return STATUS_RANKS.getOrDefault(result.path("status").asText(), -1);
+        return nextRank < storedRank && RetractionPlanner.compareIssued(next, before) <= 0;
     }
 
     private ObjectNode resolveReferences(ObjectNode resource) {
@@ -340,6 +236,21 @@ public final class UpdateBundleBuilder {
     /** Returns the resources to write, including those that the message repeats without a change. */
     public List<ObjectNode> resources() {
         return written.stream().map(current::get).toList();
+    }
+
+    /** Returns the latest state of all resources that the builder knows, whether or not the message changes them. */
+    Stream<ObjectNode> all() {
+        return current.values().stream();
+    }
+
+    /** Returns whether a result was retracted or canceled as a consequence of its report. */
+    boolean isRetracted(String path) {
+        return retractions.isRetracted(path);
+    }
+
+    /** Returns the warnings about updates that found no stored resource to change. */
+    List<MessageWarning> warnings() {
+        return List.copyOf(warnings);
     }
 
     /** Returns the version of a resource that was stored before the message. */

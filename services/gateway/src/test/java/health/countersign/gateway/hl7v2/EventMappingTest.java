@@ -80,7 +80,16 @@ class EventMappingTest {
         "A04, P, 202612220800, planned",
         "A01 A04, E, , in-progress",
         "A04 A07, O, , in-progress",
-        "A01 A02 A12, I, , in-progress"
+        "A01 A02 A12, I, , in-progress",
+        "A14, I, , planned",
+        "A14 A27, I, , cancelled",
+        "A05 A38, I, , cancelled",
+        "A14 A01 A27, I, , in-progress",
+        "A01 A21 A08 A04, I, , onleave",
+        "A01 A21 A22, I, , in-progress",
+        "A01 A21 A52, I, , in-progress",
+        "A01 A21 A22 A53 A16, I, , onleave",
+        "A01 A09 A10 A15 A26 A16 A25 A54, I, , in-progress"
     })
     void eventDeterminesVisitStatus(String events, String patientClass, String admitted, String status)
             throws Exception {
@@ -277,7 +286,7 @@ class EventMappingTest {
     void medicationsThatSharePlacerNumberStaySeparate() throws Exception {
         deliver("RDE^O11", "ORC|NW|M1|F1", "RXE||A", "ORC|NW|M1|F2", "RXE||B", "ORC|DC|M9");
 
-        assertThat(all(MEDICATION, "/status")).containsExactly("active", "active", "stopped");
+        assertThat(all(MEDICATION, "/status")).containsExactly("active", "active");
     }
 
     @ParameterizedTest

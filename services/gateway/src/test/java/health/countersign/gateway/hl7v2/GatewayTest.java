@@ -49,7 +49,7 @@ class GatewayTest {
                 "MSA|AE||.*ERR||MSH^1^10|101",
                 message("ADT^A04", ""),
                 "MSA|AE|.*ERR||PID^1^3|101",
-                message("ADT^A17", "1"),
+                message("ADT^A20", "1"),
                 "MSA|AR|.*ERR||MSH^1^9|201",
                 message("BAR^P01", "1").replace("2.5.1", "2.3"),
                 "MSA|AR|.*ERR|MSH^1^9^200&",

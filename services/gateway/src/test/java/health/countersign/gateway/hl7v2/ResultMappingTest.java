@@ -3,10 +3,15 @@ package health.countersign.gateway.hl7v2;
 import static health.countersign.gateway.hl7v2.ResultScenario.obr;
 import static health.countersign.gateway.hl7v2.ResultScenario.obx;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -247,6 +252,7 @@ class ResultMappingTest {
         "ORU^R30, ORC OBR OBX SPM",
         "OUL^R21, ORC OBR SPM OBX",
         "OUL^R22, SPM OBR ORC OBX",
+        "OUL^R23, SPM OBR ORC OBX",
         "OUL^R24, OBR ORC SPM OBX"
     })
     void readsSegmentOrderOfEachEvent(String type, String order) throws Exception {
@@ -278,6 +284,82 @@ class ResultMappingTest {
                 obx("ST", "CIP", "2", "I", "F")));
 
         assertThat(tied()).containsExactly("R ECOLI", "S PROTEUS", "I PROTEUS");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1"})
+    void susceptibilityBelongsToTheOrganismThatItFollows(String subId) throws Exception {
+        fixture.deliver(card.oru(
+                10,
+                obr("F"),
+                obx("ST", "GRAM", subId, "Rods", "F"),
+                obx("CWE", "630-4", subId, "ECOLI", "F"),
+                obx("ST", "AMP", subId, "R", "F"),
+                obx("CWE", "630-4", subId, "PROTEUS", "F"),
+                obx("ST", "AMP", subId, "S", "F")));
+
+        assertThat(tied()).containsExactly("R ECOLI", "S PROTEUS");
+    }
+
+    @Test
+    void susceptibilityThatFitsSeveralOrganismsIsUncertain() throws Exception {
+        assertThat(card.attention(card.oru(10, CULTURE, obx("ST", "AMP", "", "R", "F"))))
+                .singleElement(STRING)
+                .contains("AMP: R", "several organisms");
+        assertThat(tied()).isEmpty();
+    }
+
+    /** Returns the value of each result, followed by the type of its specimen. */
+    private List<String> withSpecimens() {
+        return card.all(OBSERVATION).stream()
+                .map(result -> result.at("/valueQuantity/value").asText() + " "
+                        + Optional.ofNullable(fixture.service.resources.get(
+                                        result.at("/specimen/reference").asText()))
+                                .map(specimen -> specimen.at("/type/coding/0/code"))
+                                .orElse(result.at("/specimen/display"))
+                                .asText())
+                .toList();
+    }
+
+    @Test
+    void resultReplacesOnlyTheResultOfTheSameKindOfSpecimen() throws Exception {
+        fixture.deliver(
+                card.oru(10, obr("F"), obx("NM", "NA", "", "116", "F"), "SPM|1|||SER"),
+                card.oru(11, obr("F"), obx("NM", "NA", "", "138", "F"), "SPM|1|||UR"),
+                card.oru(12, obr("C"), obx("NM", "NA", "", "139", "C"), "SPM|2|||UR"),
+                card.oru(13, obr("C"), obx("NM", "NA", "", "117", "C")));
+
+        assertThat(withSpecimens()).containsExactly("117 SER", "139 UR");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SER A UR B, 1 SER, 2 UR", "A B SER UR, 1 SER or UR, 2 SER or UR", "A# B SER UR, 1 UR, 2 SER or UR"})
+    void resultOfAnOrderWithSeveralSpecimensNamesItsOwnOrAll(String layout, String first, String second)
+            throws Exception {
+        Map<String, String> segments = Map.of(
+                "SER",
+                "SPM|1|S1||SER",
+                "UR",
+                "SPM|2|S2||UR",
+                "A",
+                obx("NM", "A", "", "1", "F"),
+                "A#",
+                obx("NM", "A", "", "1", "F") + "|".repeat(22) + "S2",
+                "B",
+                obx("NM", "B", "", "2", "F"));
+        fixture.deliver(card.oru(
+                10,
+                obr("F"),
+                Stream.of(layout.split(" ", -1)).map(segments::get).collect(Collectors.joining("\r"))));
+
+        assertThat(withSpecimens()).containsExactly(first, second);
+    }
+
+    @Test
+    void susceptibilityHasTheSpecimenOfItsOrganism() throws Exception {
+        fixture.deliver(card.oru(10, CULTURE, "SPM|1|||UR"), card.oru(11, panel(2, "S", "F")));
+
+        assertThat(withSpecimens()).containsExactly(" UR", " UR", " UR");
     }
 
     @Test

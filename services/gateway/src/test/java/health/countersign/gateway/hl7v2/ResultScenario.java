@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.write.Uncertainty;
+import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,6 +55,21 @@ record ResultScenario(GatewayFixture fixture, String patient) {
 
     List<String> results() {
         return lines("Observation", "/valueQuantity/value", "/valueString", "/status");
+    }
+
+    /** Returns the reason why each resource is uncertain, or an empty string for one that is not. */
+    List<String> doubts(String type) {
+        return all(type).stream().map(Uncertainty::reason).toList();
+    }
+
+    /** Delivers a message, and returns the warnings of its status that need attention. */
+    List<String> attention(String message) throws IOException {
+        fixture.deliver(message);
+        return fixture.report(message)
+                .path("attention")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 
     static String path(JsonNode resource) {

@@ -3,6 +3,7 @@ package health.countersign.gateway.hl7v2;
 import static health.countersign.gateway.hl7v2.ResultScenario.obr;
 import static health.countersign.gateway.hl7v2.ResultScenario.obx;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RetractionTest {
     private static final String ALLERGY = "AllergyIntolerance";
@@ -22,6 +24,7 @@ class RetractionTest {
     private static final String LATEX = "AL1|1|EA|LTX";
     private static final String POTASSIUM = obx("NM", "K", "", "7.9", "F");
     private static final String SODIUM = obx("NM", "NA", "", "140", "F");
+    private static final String OMITTED = "The sender's latest allergy list omits it, without a reason.";
     private static final String DOCUMENT = "^AP^PDF^Base64^JVBERi0xLjQKJSVFT0YK";
     private static GatewayFixture fixture;
     private final ResultScenario card = new ResultScenario(fixture);
@@ -68,12 +71,152 @@ class RetractionTest {
     }
 
     @Test
-    void repeatedReportRetractsOmittedResultUntilItReturns() throws Exception {
-        fixture.deliver(card.oru(10, obr("F"), POTASSIUM, SODIUM), card.oru(11, obr("F"), SODIUM));
-        assertThat(card.results()).containsExactly("7.9 entered-in-error", "140 final");
+    void omittedResultStaysAndIsUncertainUntilItReturns() throws Exception {
+        fixture.deliver(card.oru(10, obr("F"), POTASSIUM, SODIUM));
 
-        fixture.deliver(card.oru(12, obr("F"), POTASSIUM, SODIUM));
+        assertThat(card.attention(card.oru(11, obr("F"), SODIUM)))
+                .containsExactly("The record shows the result \"K: 7.9\" as uncertain."
+                        + " A later version of the report omits it, but does not delete it.");
+        assertThat(card.attention(card.oru(12, obr("C"), SODIUM))).isEmpty();
         assertThat(card.results()).containsExactly("7.9 final", "140 final");
+        assertThat(card.all(REPORT).get(0).path("result")).hasSize(2);
+
+        fixture.deliver(card.oru(13, obr("F"), POTASSIUM, SODIUM));
+        assertThat(card.doubts("Observation")).containsExactly("", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"P, F, '', entered-in-error", "F, F, '', final", "F, C, '', entered-in-error", "F, C, AA, final"})
+    void shorterTextRetractsALineOnlyIfItCorrectsOrConcludesIt(String first, String second, String flag, String status)
+            throws Exception {
+        fixture.deliver(card.oru(10, obr(first), line(1, "a", first), "OBX|2|TX|T|2|b|||" + flag + "|||" + first));
+
+        assertThat(card.attention(card.oru(11, obr(second), line(1, "a", second))))
+                .singleElement(STRING)
+                .contains("the result \"T: b\"");
+        assertThat(card.results()).contains("b " + status);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            ORU^R01; OBR|1||F1|PANEL@OBX|1|NM|K||||||||D;       retracts the result "K: 7.9"
+            ORU^R01; OBR|1||F1|PANEL@OBX|1|NM|K||||||||W;       retracts the result "K: 7.9"
+            ORU^R01; OBR|1||F1|PANEL@OBX|1|NM|K||||||||X;       cancels the result "K"
+            ORU^R01; OBR|1||F1|PANEL|||||||||||||||||||||X;     the result "K: 7.9"
+            ORU^R01; OBR|1||F1|PANEL@OBX|1|NM|K||4.0||||||F;    without marking a correction: the result "K: 7.9"
+            ADT^A60; IAM|1|DA|PEN|||D;                          retracts the allergy entry "PEN"
+            ADT^A60; IAM|1|DA|PEN|||U|||||||||||I;              withdraws the allergy entry "PEN"
+            MDM^T11; TXA|1|DS||||||||||D1;                      retracts the document "DS"
+            VXU^V04; RXA|0|1|20261201||115||||||||||||||||D;    retracts the vaccination "115"
+            PPR^PC3; PRB|DE||J45;                               retracts the diagnosis "J45"
+            """)
+    void statusNamesEveryRetraction(String type, String segments, String words) throws Exception {
+        fixture.deliver(card.oru(10, PENICILLIN, obr("F"), "OBX|1|NM|K||7.9|||HH|||F"));
+
+        assertThat(card.attention(card.message(type, 11, segments.replace('@', '\r'))))
+                .singleElement(STRING)
+                .contains(words);
+    }
+
+    @Test
+    void retractionIsNamedEvenIfTheFirstResponseIsLost() throws Exception {
+        fixture.deliver(card.oru(10, obr("F"), POTASSIUM));
+        String cancellation = card.oru(11, obr("X"));
+        int writes = fixture.service.writes.get();
+        fixture.service.dropResponses.set(true);
+        fixture.send(cancellation);
+        GatewayFixture.await().until(() -> fixture.service.writes.get() > writes + 1);
+        fixture.service.dropResponses.set(false);
+
+        assertThat(card.attention(cancellation)).singleElement(STRING).contains("cancels", "K: 7.9");
+    }
+
+    @Test
+    void restrictedEntryIsNotNamed() throws Exception {
+        fixture.deliver(adt(10, "PD1||||||||||||Y", PENICILLIN));
+
+        assertThat(card.attention(adt(11, LATEX)))
+                .singleElement(STRING)
+                .contains("a restricted allergy entry")
+                .doesNotContain("PEN");
+    }
+
+    @Test
+    void announcementWithoutAValueKeepsTheResult() throws Exception {
+        fixture.deliver(card.oru(10, obr("F"), POTASSIUM), card.oru(11, obr("P"), obx("NM", "K", "", "", "F")));
+
+        assertThat(card.results()).containsExactly("7.9 final");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "AL1|1",
+                "AL1|1|DA|\"\"",
+                "AL1|1||^Unable to assess",
+                "AL1|1|DA|UNK",
+                "AL1|1||NI^^NULLFL",
+                "AL1|1||99^Allergies not on file^L|U",
+                "AL1|1||1631000175102^^SCT",
+                "AL1|1||^Not asked",
+                "AL1|1||UTA^Unable to obtain, pt. unconscious|MI|Patient intubated",
+                "IAM|1||^Allergy status unknown|||A"
+            })
+    void missingInformationIsNoAllergyAndEndsNone(String segment) throws Exception {
+        fixture.deliver(adt(10, PENICILLIN + "|SV|Anaphylaxis"));
+
+        assertThat(card.attention(adt(11, segment))).isEmpty();
+        assertThat(statuses(ALLERGY)).containsExactly("PEN active");
+        assertThat(card.doubts(ALLERGY)).containsExactly("");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNK^Unknown antibiotic, Unknown antibiotic Not specified",
+        "NI^Nickel, Nickel Not specified",
+        "^Unknown||Anaphylaxis, Anaphylaxis",
+        "||Hives, Hives"
+    })
+    void allergyToAnUnidentifiedSubstanceIsStored(String fields, String stored) throws Exception {
+        fixture.deliver(adt(10, "AL1|1||" + fields + (fields.contains("|") ? "" : "|MI")));
+
+        assertThat(card.lines(ALLERGY, "/code/text", "/code/coding/0/display", "/reaction/0/manifestation/0/text"))
+                .containsExactly(stored);
+    }
+
+    @Test
+    void unknownSeverityAndReactionKeepTheKnownOnes() throws Exception {
+        fixture.deliver(adt(10, PENICILLIN + "|SV|Anaphylaxis"), adt(11, PENICILLIN + "|U|Unknown"));
+
+        assertThat(card.lines(ALLERGY, "/criticality", "/reaction/0/severity", "/reaction/0/manifestation/0/text"))
+                .containsExactly("high severe Anaphylaxis");
+    }
+
+    @Test
+    void denialContradictsAStoredAllergyAndDoesNotEndIt() throws Exception {
+        fixture.deliver(adt(10, PENICILLIN + "|SV|Anaphylaxis"));
+
+        assertThat(card.attention(adt(11, "AL1|1||NKA"))).hasSize(2).anyMatch(text -> text.contains("PEN"));
+        assertThat(card.attention(adt(12, "AL1|1||NKA"))).isEmpty();
+        assertThat(statuses(ALLERGY)).containsExactly("PEN active", "NKA active");
+        assertThat(card.doubts(ALLERGY))
+                .containsExactly(
+                        "The sender later reported no known allergies, but did not withdraw this one.",
+                        "The record also has an allergy that this statement denies.");
+
+        fixture.deliver(adt(13, PENICILLIN));
+        assertThat(statuses(ALLERGY)).containsExactly("PEN active", "NKA inactive");
+        assertThat(card.doubts(ALLERGY)).containsExactly("", "");
+    }
+
+    @Test
+    void placeholderThatAnEarlierReleaseStoredAsAnAllergenIsWithdrawn() throws Exception {
+        fixture.deliver(adt(10, LATEX));
+        card.all(ALLERGY).get(0).putObject("code").put("text", "Unable to assess");
+
+        fixture.deliver(adt(11, PENICILLIN));
+
+        assertThat(statuses(ALLERGY)).containsExactly("inactive", "PEN active");
     }
 
     @Test
@@ -140,33 +283,45 @@ class RetractionTest {
     }
 
     @Test
-    void allergyListReplacesEarlierListAndCanRestoreAnAllergy() throws Exception {
+    void omittedAllergyStaysAndIsUncertainUntilItReturns() throws Exception {
         fixture.deliver(adt(10, PENICILLIN), adt(11, LATEX), adt(12), adt(10, PENICILLIN));
-        assertThat(statuses(ALLERGY)).containsExactly("PEN inactive", "LTX active");
+        assertThat(statuses(ALLERGY)).containsExactly("PEN active", "LTX active");
+        assertThat(card.doubts(ALLERGY)).containsExactly(OMITTED, "");
 
         fixture.deliver(adt(13, PENICILLIN, LATEX));
-        assertThat(statuses(ALLERGY)).containsExactly("PEN active", "LTX active");
+        assertThat(card.doubts(ALLERGY)).containsExactly("", "");
     }
 
     @Test
-    void allergyStaysUntilEverySenderHasWithdrawnIt() throws Exception {
+    void allergyIsCertainWhileAnySenderListsIt() throws Exception {
         fixture.deliver(adt(10, PENICILLIN), fromOtherSender(adt(11, PENICILLIN)), adt(12, LATEX));
-        assertThat(statuses(ALLERGY)).containsExactly("PEN active", "LTX active");
+        assertThat(card.doubts(ALLERGY)).containsExactly("", "");
 
         fixture.deliver(fromOtherSender(adt(13, "AL1|1|FA|NUT")));
-        assertThat(statuses(ALLERGY)).containsExactly("PEN inactive", "LTX active", "NUT active");
+        assertThat(statuses(ALLERGY)).containsExactly("PEN active", "LTX active", "NUT active");
+        assertThat(card.doubts(ALLERGY)).containsExactly(OMITTED, "", "");
     }
 
     @Test
-    void allergyOfEarlierReleaseIsRetractedOnlyAfterItsSenderIsKnown() throws Exception {
+    void allergyOfEarlierReleaseIsDoubtedOnlyAfterItsSenderIsKnown() throws Exception {
         fixture.deliver(adt(10));
         card.storeAsReleased(ALLERGY, "PEN|", "'code':{'coding':[{'code':'PEN'}]}");
 
         fixture.deliver(adt(11, LATEX));
         assertThat(statuses(ALLERGY)).containsExactly("PEN", "LTX active");
+        assertThat(card.doubts(ALLERGY)).containsExactly("", "");
 
         fixture.deliver(adt(12, PENICILLIN), adt(13, LATEX));
-        assertThat(statuses(ALLERGY)).containsExactly("PEN inactive", "LTX active");
+        assertThat(card.doubts(ALLERGY)).containsExactly(OMITTED, "");
+    }
+
+    @Test
+    void inactivatedAllergyIsRestoredWhenItsSenderListsItAgain() throws Exception {
+        fixture.deliver(adt(10, PENICILLIN), adt(11, "IAM|1|DA|PEN|||U" + "|".repeat(11) + "I"));
+        assertThat(statuses(ALLERGY)).containsExactly("PEN inactive");
+
+        fixture.deliver(adt(12, PENICILLIN));
+        assertThat(statuses(ALLERGY)).containsExactly("PEN active");
     }
 
     @ParameterizedTest
@@ -198,13 +353,15 @@ class RetractionTest {
     }
 
     @Test
-    void diagnosisListReplacesOnlyListOfSameVisit() throws Exception {
+    void diagnosisListDoubtsOnlyOmittedDiagnosesOfSameVisit() throws Exception {
         fixture.deliver(
                 adt(10, "DG1|1||OLD|||W").replace("|V1", "|V0"),
                 adt(11, "DG1|1||I21|||W"),
                 adt(12, "DG1|1||K21|||F", "DG1|2||K21|||A"));
 
-        assertThat(statuses("Condition")).containsExactly("OLD provisional", "I21 entered-in-error", "K21 confirmed");
+        assertThat(statuses("Condition")).containsExactly("OLD provisional", "I21 provisional", "K21 confirmed");
+        assertThat(card.doubts("Condition"))
+                .containsExactly("", "The sender's latest diagnosis list for this visit omits it.", "");
     }
 
     @Test
@@ -223,6 +380,8 @@ class RetractionTest {
             assertThat(other.results()).containsExactly("7.9 final", "140 final");
             assertThat(other.lines(ALLERGY, "/clinicalStatus/coding/0/code"))
                     .containsExactly("inactive", "active", "active");
+            assertThat(other.doubts(ALLERGY)).containsOnly("");
+            assertThat(other.doubts("Observation")).containsOnly("");
 
             adding.deliver(other.oru(13, obr("X")));
             assertThat(other.results()).containsExactly("7.9 cancelled", "140 cancelled");

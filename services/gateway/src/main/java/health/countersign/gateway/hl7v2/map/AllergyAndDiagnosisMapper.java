@@ -5,6 +5,7 @@ import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.write.FhirJsonBuilder;
 import health.countersign.gateway.write.ListedEntryStatus;
+import health.countersign.gateway.write.MissingAllergyInformation;
 import health.countersign.gateway.write.ResourceUpdate;
 import health.countersign.gateway.write.ResourceUpdate.Extent;
 import health.countersign.gateway.write.SenderListing;
@@ -38,20 +39,54 @@ record AllergyAndDiagnosisMapper(MappingContext context, SenderListing listing) 
     private List<ResourceUpdate> allergies(SegmentGroup group, boolean adt) {
         List<Segment> all =
                 new SegmentGroup(group.all("AL1")).with(group.all("IAM")).segments();
-        List<Segment> named = withLabel(all);
+        List<Segment> stated = all.stream().filter(this::statesAllergy).toList();
         // An order may mention only the allergies that matter to it, and IAM segments are changes to the list.
         Extent extent =
-                extent(adt && named.size() == all.size() && group.first("IAM").isEmpty());
-        return named.stream()
+                extent(adt && stated.size() == all.size() && group.first("IAM").isEmpty());
+        if (extent == Extent.WHOLE
+                && !stated.isEmpty()
+                && context.message().event().matches("A08|A31")) {
+            context.types()
+                    .warn(
+                            Hl7Error.Code.INTERNAL,
+                            stated.get(0).location(1),
+                            "A stored allergy that this list lacks is kept. To end one, send an IAM segment.");
+        }
+        return stated.stream()
                 .map(segment -> allergy(segment).listedBy(listing, extent))
                 .toList();
     }
 
-    private ResourceUpdate allergy(Segment segment) {
-        ResourceUpdate entry = context.fill(
-                        new ResourceUpdate("AllergyIntolerance", label(segment) + "|"), SegmentGroup.of(segment))
-                .set("patient", ResourceUpdate.patient());
+    /** Returns false, with a warning, for a segment that is empty or only says something like "Unable to assess". */
+    private boolean statesAllergy(Segment segment) {
+        if (!MissingAllergyInformation.isOnlyContent(describe(segment).create())) {
+            return true;
+        }
+        context.types()
+                .warn(
+                        Hl7Error.Code.MISSING,
+                        segment.location(3),
+                        "The segment was omitted because it names no allergy. It changes no stored allergy.");
+        return false;
+    }
+
+    /** Maps the allergen, reactions and severity. A value that is unknown to the sender replaces no known one. */
+    private ResourceUpdate describe(Segment segment) {
+        String key = label(segment).isEmpty() ? "|" + segment.first(5).peek().text() : label(segment) + "|";
+        ResourceUpdate entry = context.fill(new ResourceUpdate("AllergyIntolerance", key), SegmentGroup.of(segment));
+        ObjectNode sent = entry.create();
+        if (MissingAllergyInformation.lacksAllergen(sent)) {
+            entry.edit(allergy -> allergy.remove("code"));
+        }
+        if (sent.has("reaction") && MissingAllergyInformation.lacksReaction(sent)) {
+            entry.keep(stored -> true, "reaction");
+        }
         setSeverity(entry, segment);
+        return entry.set("patient", ResourceUpdate.patient());
+    }
+
+    private ResourceUpdate allergy(Segment segment) {
+        ResourceUpdate entry = describe(segment);
         String status = segment.is("IAM") ? code(segment, 17) : "";
         if (segment.is("IAM") && (isDeletion(segment, 6) || status.equals("E"))) {
             return entry.edit(allergy -> ListedEntryStatus.withdraw(allergy, listing, true));
@@ -77,6 +112,10 @@ record AllergyAndDiagnosisMapper(MappingContext context, SenderListing listing) 
         Optional<String> criticality = CodeMappingTables.fhir("allergy-criticality", code);
         if (severity.isEmpty() && criticality.isEmpty() && !segment.first(4).isNull()) {
             warnIfPopulated(segment, 4);
+            return;
+        }
+        if (severity.isEmpty() && criticality.isPresent()) {
+            entry.setIfAbsent("criticality", criticality);
             return;
         }
         entry.edit(allergy -> {
@@ -170,7 +209,7 @@ record AllergyAndDiagnosisMapper(MappingContext context, SenderListing listing) 
     private void warnIfPopulated(Segment segment, int field) {
         if (!segment.values(field).isEmpty()) {
             context.types()
-                    .warn(
+                    .warnOmitted(
                             Hl7Error.Code.TABLE_VALUE,
                             segment.location(field),
                             "The value is not recognized and was omitted.");

@@ -104,11 +104,12 @@ public final class ConfidentialityMapper {
     private static void protect(MappingContext context, String location, List<ResourceUpdate> entries, String label) {
         if (!label.isEmpty()) {
             labelAll(entries, label);
-            warn(
-                    context,
-                    location,
-                    "Only the clinical data in this message is labeled restricted. Demographics, relatives and"
-                            + " charges stay shared.");
+            context.types()
+                    .warn(
+                            Hl7Error.Code.INTERNAL,
+                            location,
+                            "Only the clinical data in this message is labeled restricted. Demographics, relatives and"
+                                    + " charges stay shared.");
         }
     }
 
@@ -120,10 +121,11 @@ public final class ConfidentialityMapper {
     /** Warns about ARV segments, whose scopes and periods a label cannot express. */
     static void warnAboutAccessRestrictions(MappingContext context, SegmentGroup message) {
         message.first("ARV")
-                .ifPresent(arv -> warn(
-                        context,
-                        arv.location(3),
-                        "The scope and period of an access restriction (ARV) are not applied."));
+                .ifPresent(arv -> context.types()
+                        .warnForAttention(
+                                Hl7Error.Code.INTERNAL,
+                                arv.location(3),
+                                "The scope and period of an access restriction (ARV) are not applied."));
     }
 
     /** Returns the locations of the yes/no indicators (HL7 table 0136) that ask for protection. */
@@ -157,10 +159,6 @@ public final class ConfidentialityMapper {
                         "The confidentiality code is unknown, so it was treated as restricted.");
     }
 
-    private static void warn(MappingContext context, String location, String text) {
-        context.types().warn(Hl7Error.Code.INTERNAL, location, text);
-    }
-
     /** Returns the highest label that any of the segments asks for, whether or not that segment is mapped. */
     public static Optional<String> requestedLabel(List<Segment> segments) {
         Map<String, Integer> fields =
@@ -169,7 +167,7 @@ public final class ConfidentialityMapper {
                 .flatMap(field -> segments.stream()
                         .filter(segment -> segment.is(field.getKey()))
                         .flatMap(segment -> segment.values(field.getValue()).stream()))
-                .map(ConfidentialityMapper::code)
+                .map(value -> code(value.peek()))
                 .filter(code -> !List.of("U", "UC", "N").contains(code))
                 .map(code -> List.of("V", "VR").contains(code) ? VERY_RESTRICTED : RESTRICTED));
     }

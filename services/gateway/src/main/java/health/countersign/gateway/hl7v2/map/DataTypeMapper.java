@@ -24,7 +24,7 @@ final class DataTypeMapper {
 
     private final TimestampMapper times;
     private final IdentifierMapper identifiers;
-    private final Set<Hl7Error> warnings = new LinkedHashSet<>();
+    private final Set<MappingWarning> warnings = new LinkedHashSet<>();
 
     DataTypeMapper(SenderDefaults defaults, Segment header) {
         this.times = new TimestampMapper(header.text(7), defaults.zone());
@@ -35,12 +35,27 @@ final class DataTypeMapper {
         return identifiers;
     }
 
-    List<Hl7Error> warnings() {
+    List<MappingWarning> warnings() {
         return List.copyOf(warnings);
     }
 
+    void warn(MappingWarning warning) {
+        warnings.add(warning);
+    }
+
+    /** Adds a routine note. */
     void warn(Hl7Error.Code code, String location, String text) {
-        warnings.add(new Hl7Error(code, location, text));
+        warn(new MappingWarning(new Hl7Error(code, location, text), MappingWarning.Kind.ROUTINE));
+    }
+
+    /** Adds a warning about an omitted value, which needs attention if its field is a clinical one. */
+    void warnOmitted(Hl7Error.Code code, String location, String text) {
+        warn(new MappingWarning(new Hl7Error(code, location, text), MappingWarning.Kind.OMITTED_VALUE));
+    }
+
+    /** Adds a warning that a person should look at. */
+    void warnForAttention(Hl7Error.Code code, String location, String text) {
+        warn(new MappingWarning(new Hl7Error(code, location, text), MappingWarning.Kind.ATTENTION));
     }
 
     /**
@@ -98,6 +113,7 @@ final class DataTypeMapper {
             case "telecom" -> item.path("use").asText().equals("work") == argument.equals("work");
             case "participant" -> item.at("/type/0/coding/0/code").asText().equals(argument);
             case "performer" -> item.at("/function/text").asText().equals(argument);
+            case "location" -> !VisitEventMapper.isProvisionalLocation(item);
             case "organization" -> item.path("type").asText().equals("Organization");
             case "practitioner" ->
                 argument.isEmpty() || !item.path("type").asText().equals("Organization");
@@ -115,7 +131,7 @@ final class DataTypeMapper {
     /** Returns the meaning of a value, and adds a warning if the value has none. */
     <T> Optional<T> warnIfUnknown(Value value, Optional<T> meaning) {
         if (meaning.isEmpty()) {
-            warn(Hl7Error.Code.TABLE_VALUE, value.location(), "The value is not recognized and was omitted.");
+            warnOmitted(Hl7Error.Code.TABLE_VALUE, value.location(), "The value is not recognized and was omitted.");
         }
         return meaning;
     }
@@ -123,7 +139,7 @@ final class DataTypeMapper {
     Optional<String> dateTime(Value value) {
         Optional<String> time = times.dateTime(value.part(1).text(1));
         if (time.isEmpty() && !value.part(1).isEmpty()) {
-            warn(Hl7Error.Code.DATA_TYPE, value.location(), "The value is not a valid date and was omitted.");
+            warnOmitted(Hl7Error.Code.DATA_TYPE, value.location(), "The value is not a valid date and was omitted.");
         }
         return time;
     }

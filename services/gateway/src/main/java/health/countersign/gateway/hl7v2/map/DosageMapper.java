@@ -3,6 +3,7 @@ package health.countersign.gateway.hl7v2.map;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.hl7v2.map.PharmacyDetail.Field;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
 import health.countersign.gateway.write.FhirJsonBuilder;
@@ -36,15 +37,16 @@ record DosageMapper(DataTypeMapper types) {
     /**
      * Returns one Dosage for each timing of the order, such as each step of a tapering schedule.
      *
-     * @param encoded the RXE and the segments after it. They take precedence over the request that precedes the RXE.
+     * @param encoded the detail segment and the segments after it. They take precedence over those before it.
      */
     List<ObjectNode> of(SegmentGroup order, SegmentGroup encoded) {
+        PharmacyDetail detail = new PharmacyDetail(encoded.head());
         List<Segment> routes = encoded.first("RXR").isPresent() ? encoded.all("RXR") : order.all("RXR");
-        ObjectNode common = common(encoded.head(), routes);
+        ObjectNode common = common(detail, routes);
         List<Schedule> schedules = Stream.of(
                         encoded.all("TQ1").stream().map(DosageMapper::fromTq1),
-                        encoded.head().values(1).stream().map(DosageMapper::fromTq),
-                        order.before("RXE").all("TQ1").stream().map(DosageMapper::fromTq1),
+                        detail.timings().stream().map(DosageMapper::fromTq),
+                        order.before(encoded.head().name()).all("TQ1").stream().map(DosageMapper::fromTq1),
                         order.all("ORC").stream()
                                 .flatMap(orc -> orc.values(7).stream())
                                 .map(DosageMapper::fromTq))
@@ -57,19 +59,20 @@ record DosageMapper(DataTypeMapper types) {
                 : schedules.stream().map(schedule -> dosage(common, schedule)).toList();
     }
 
-    private ObjectNode common(Segment rxe, List<Segment> routes) {
-        ObjectNode low = types.quantity(rxe.first(3), rxe.first(5));
-        ObjectNode high = types.quantity(rxe.first(4), rxe.first(5));
+    private ObjectNode common(PharmacyDetail detail, List<Segment> routes) {
+        ObjectNode low = types.quantity(detail.first(Field.MINIMUM_DOSE), detail.first(Field.DOSE_UNIT));
+        ObjectNode high = types.quantity(detail.first(Field.MAXIMUM_DOSE), detail.first(Field.DOSE_UNIT));
         ObjectNode dose = high.isEmpty() || high.equals(low)
                 ? FhirJsonBuilder.object("doseQuantity", low)
                 : FhirJsonBuilder.object("doseRange", FhirJsonBuilder.object("low", low, "high", high));
-        FhirJsonBuilder.set(dose, "rateQuantity", types.quantity(rxe.first(23), rxe.first(24)));
+        FhirJsonBuilder.set(
+                dose, "rateQuantity", types.quantity(detail.first(Field.RATE), detail.first(Field.RATE_UNIT)));
         Optional<Segment> route = routes.stream().findFirst();
         String text = FhirJsonBuilder.joined(
                 "; ",
-                labels(rxe.values(7)),
-                labels(rxe.values(21)),
-                NoteMapper.withLabel("Give per", rxe.text(22)),
+                labels(detail.values(Field.ADMINISTRATION_INSTRUCTIONS)),
+                labels(detail.values(Field.PHARMACY_INSTRUCTIONS)),
+                NoteMapper.withLabel("Give per", detail.first(Field.GIVE_PER).text(1)),
                 NoteMapper.withLabel(
                         "Alternative routes",
                         labels(routes.stream().skip(1).map(rxr -> rxr.first(1)).toList())));

@@ -103,7 +103,9 @@ final class EncapsulatedDataMapper {
                 attachments.add(attachment(document));
             } catch (InvalidMessageException unreadable) {
                 Hl7Error error = unreadable.error();
-                types.warn(error.code(), error.location(), error.text() + " The document was omitted.");
+                types.warn(MappingWarning.notStored(
+                        "DocumentReference",
+                        new Hl7Error(error.code(), error.location(), error.text() + " The document was omitted.")));
                 onUnreadable.accept(unreadable);
             }
         }

@@ -21,8 +21,7 @@ final class EncounterAndAdtMapper {
     private static final String TYPE = "Encounter";
     private static final String END = "period.end";
     private static final String STATUS = "status";
-    private static final Set<String> EVENTS_REQUIRING_VISIT =
-            Set.of("A01", "A02", "A03", "A05", "A06", "A07", "A11", "A12", "A13");
+    private static final Set<String> EVENTS_WITH_OPTIONAL_VISIT = Set.of("A04", "A08");
 
     /** The events that concern the person and not a visit. Their PV1 segment is only a placeholder. */
     private static final Set<String> EVENTS_WITHOUT_VISIT = Set.of("A28", "A31", "A60");
@@ -63,12 +62,9 @@ final class EncounterAndAdtMapper {
                 .or(() -> group.value("PV1", 44)
                         .flatMap(context.types()::dateTime)
                         .map(time -> new ResourceUpdate(TYPE, "admitted " + time)));
-        if (visit.isEmpty() && EVENTS_REQUIRING_VISIT.contains(event)) {
-            context.types()
-                    .warn(
-                            Hl7Error.Code.MISSING,
-                            "PV1^1^19",
-                            "The visit was omitted because it has neither a visit number nor an admission time.");
+        if (visit.isEmpty() && !EVENTS_WITH_OPTIONAL_VISIT.contains(event)) {
+            String text = "The visit was omitted because it has neither a visit number nor an admission time.";
+            context.types().warn(MappingWarning.notStored(TYPE, new Hl7Error(Hl7Error.Code.MISSING, "PV1^1^19", text)));
         }
         boolean needsTime = visit.isPresent()
                 && group.value("PV1", 45).isEmpty()
@@ -79,7 +75,8 @@ final class EncounterAndAdtMapper {
                 .map(time -> needsTime ? time : time.peek())
                 .flatMap(context.types()::dateTime);
         Optional<String> status = visit.flatMap(entry -> status(context, group));
-        return visit.map(entry -> context.fill(entry.addIdentifiers(entry.identifiers()), group)
+        return visit.map(entry -> new VisitEventMapper(context, group, event)
+                .fill(entry.addIdentifiers(entry.identifiers()))
                 .set("subject", ResourceUpdate.patient())
                 .setIfAbsent(
                         "class",
@@ -137,12 +134,14 @@ final class EncounterAndAdtMapper {
     private static void updateStatus(ObjectNode encounter, String event, Optional<String> implied, boolean planned) {
         if (event.equals("A13")) {
             FhirJsonBuilder.set(encounter, END, MissingNode.getInstance());
+        }
+        if (event.matches("A13|A25") && FhirJsonBuilder.get(encounter, END).isMissingNode()) {
             FhirJsonBuilder.set(encounter, "hospitalization.dischargeDisposition", MissingNode.getInstance());
             FhirJsonBuilder.set(encounter, "hospitalization.destination", MissingNode.getInstance());
         }
         String stored = encounter.path(STATUS).asText("unknown");
-        String status = implied.filter(
-                        next -> !PROGRESS.contains(next) || PROGRESS.indexOf(next) >= PROGRESS.indexOf(stored))
+        int reached = PROGRESS.indexOf(stored.equals("onleave") ? "in-progress" : stored);
+        String status = implied.filter(next -> !PROGRESS.contains(next) || PROGRESS.indexOf(next) >= reached)
                 .orElse(stored);
         if (!status.equals("cancelled") && !FhirJsonBuilder.get(encounter, END).isMissingNode()) {
             status = "finished";

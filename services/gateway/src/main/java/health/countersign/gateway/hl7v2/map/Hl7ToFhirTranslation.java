@@ -5,6 +5,7 @@ import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.write.PatientResourceUpdates;
 import health.countersign.gateway.write.ResourceUpdate;
 import java.util.ArrayList;
@@ -13,31 +14,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The result of translating an HL7 v2 message into FHIR updates. The result depends only on the message and the
  * endpoint's settings.
  *
- * @param warnings one warning for each value that was omitted from the translation
+ * @param warnings one warning for each value that was omitted from the translation, without patient data
+ * @param statusWarnings the warnings for the message's status, which name the clinical facts that were lost
  * @param newRegistration whether the event reason (EVN-4) declares that a patient whose data was erased is registering
  *     again
  */
 public record Hl7ToFhirTranslation(
-        List<PatientResourceUpdates> subjects, List<Hl7Error> warnings, boolean newRegistration) {
+        List<PatientResourceUpdates> subjects,
+        List<Hl7Error> warnings,
+        List<MessageWarning> statusWarnings,
+        boolean newRegistration) {
     private static final Map<String, List<String>> EVENTS = Map.ofEntries(
-            events("ADT", "A01 A02 A03 A04 A05 A06 A07 A08 A11 A12 A13 A28 A31 A34 A37 A40 A47 A60"),
-            events("ORU", "R01 R30"),
-            events("OUL", "R21 R22 R24"),
+            events(
+                    "ADT",
+                    "A01 A02 A03 A04 A05 A06 A07 A08 A09 A10 A11 A12 A13 A14 A15 A16 A17 A18 A21 A22 A25 A26 A27 A28"
+                            + " A30 A31 A32 A33 A34 A35 A36 A37 A38 A39 A40 A41 A42 A44 A45 A47 A49 A50 A52 A53 A54"
+                            + " A55 A60 A61 A62"),
+            events("ORU", "R01 R30 R31 R32"),
+            events("OUL", "R21 R22 R23 R24"),
             events("ORM", "O01"),
             events("OML", "O21"),
+            events("OMG", "O19"),
+            events("OMI", "O23"),
+            events("OMP", "O09"),
             events("RDE", "O11 O01"),
             events("VXU", "V04"),
             events("PPR", "PC1 PC2 PC3"),
-            events("SIU", "S12 S13 S14 S15"),
-            events("MDM", "T02 T04 T08 T10 T11"),
+            events("SIU", "S12 S13 S14 S15 S16 S17 S26"),
+            events("MDM", "T01 T02 T03 T04 T05 T06 T07 T08 T09 T10 T11"),
             events("DFT", "P03"));
 
-    /** The messages with several events that may omit the event. They are then read like their first event. */
+    /** The messages with several events that may omit the event. They are then read like their most common event. */
     private static final List<String> EVENT_OPTIONAL = List.of("ORU", "RDE", "MDM");
 
     /** The events whose purpose is to change a patient's demographics. */
@@ -46,6 +59,7 @@ public record Hl7ToFhirTranslation(
     public Hl7ToFhirTranslation {
         subjects = List.copyOf(subjects);
         warnings = List.copyOf(warnings);
+        statusWarnings = List.copyOf(statusWarnings);
     }
 
     private static Map.Entry<String, List<String>> events(String code, String events) {
@@ -64,24 +78,12 @@ public record Hl7ToFhirTranslation(
                 new MappingContext(message, new DataTypeMapper(defaults, message.header()), new HashMap<>());
         SegmentGroup all = new SegmentGroup(message.segments());
         all.required("PID");
-        List<PatientResourceUpdates> subjects =
-                switch (message.event()) {
-                    case "A34", "A40" ->
-                        all.split("PID").stream()
-                                .map(group -> PidMapper.merged(context, group))
-                                .toList();
-                    case "A47" ->
-                        all.split("PID").stream()
-                                .map(group -> PidMapper.withChangedIdentifier(context, group))
-                                .toList();
-                    case "A37" -> PidMapper.unlinked(context, all);
-                    default ->
-                        patients(message, all).stream()
-                                .map(group -> subject(context, group))
-                                .toList();
-                };
+        Optional<List<PatientResourceUpdates>> renumbered = identityChanges(context, all);
+        List<PatientResourceUpdates> subjects = renumbered.orElseGet(() -> patients(message, all).stream()
+                .map(group -> subject(context, group))
+                .toList());
         ConfidentialityMapper.warnAboutAccessRestrictions(context, all);
-        if (List.of("A34", "A37", "A40", "A47").contains(message.event())) {
+        if (renumbered.isPresent()) {
             ConfidentialityMapper.protectPatient(context, all, List.of());
         }
         // Check whether the event reason (EVN-4) is NEWREG, which declares a new patient registration. NEWREG is not a
@@ -89,21 +91,45 @@ public record Hl7ToFhirTranslation(
         boolean newRegistration = message.first("EVN")
                 .filter(event -> event.text(4).equals("NEWREG"))
                 .isPresent();
-        List<Hl7Error> warnings = new ArrayList<>(context.types().warnings());
-        warnings.addAll(UnmappedFieldFinder.warnings(message));
-        return new Hl7ToFhirTranslation(subjects, warnings, newRegistration);
+        List<MappingWarning> warnings = new ArrayList<>(context.types().warnings());
+        UnmappedFieldFinder.warnings(message)
+                .forEach(error -> warnings.add(new MappingWarning(error, MappingWarning.Kind.ROUTINE)));
+        return new Hl7ToFhirTranslation(
+                subjects,
+                warnings.stream().map(MappingWarning::error).distinct().toList(),
+                WarningClassifier.classify(message, warnings),
+                newRegistration);
+    }
+
+    /** Translates an event that merges or renumbers patients, accounts or visits. Returns empty for other events. */
+    private static Optional<List<PatientResourceUpdates>> identityChanges(MappingContext context, SegmentGroup all) {
+        Stream<SegmentGroup> groups = all.split("PID").stream();
+        return switch (context.message().event()) {
+            case "A18", "A30", "A34", "A36", "A39", "A40" ->
+                Optional.of(
+                        groups.map(group -> PidMapper.merged(context, group)).toList());
+            case "A47" ->
+                Optional.of(groups.map(group -> PidMapper.withChangedIdentifier(context, group))
+                        .toList());
+            case "A35", "A41", "A42", "A44", "A45", "A49", "A50" ->
+                Optional.of(groups.flatMap(group -> VisitNumberMapper.of(context, group).stream())
+                        .toList());
+            case "A37" -> Optional.of(PidMapper.unlinked(context, all));
+            default -> Optional.empty();
+        };
     }
 
     /**
-     * Splits an HL7 v2 message into one segment group per patient. Only an ORU message is allowed to have several
-     * patients. If there is only one patient, the segments before the PID also belong to that patient.
+     * Splits an HL7 v2 message into one segment group per patient. Only an ORU message and a bed swap (A17) may have
+     * several patients. If there is only one patient, the segments before the PID also belong to that patient.
      */
     private static List<SegmentGroup> patients(Hl7Message message, SegmentGroup all) {
         List<Segment> patients = all.all("PID");
         if (patients.size() == 1) {
             return List.of(all);
         }
-        if (!message.code().equals("ORU") || all.before("PID").first("OBX").isPresent()) {
+        boolean allowsSeveral = message.code().equals("ORU") || message.event().equals("A17");
+        if (!allowsSeveral || all.before("PID").first("OBX").isPresent()) {
             throw new InvalidMessageException(
                     Hl7Error.Code.SEGMENT,
                     "PID^2",
@@ -123,8 +149,9 @@ public record Hl7ToFhirTranslation(
                 switch (code) {
                     case "ADT" -> EncounterAndAdtMapper.relatedEntries(context, group, visit);
                     case "ORU", "OUL" -> OruMapper.of(context, encounter).reports(group);
-                    case "ORM", "OML" -> ServiceRequestMapper.of(context, group, encounter);
-                    case "RDE" -> MedicationRequestMapper.of(context, group, encounter);
+                    case "ORM" -> GeneralOrderMapper.of(context, group, encounter);
+                    case "OML", "OMG", "OMI" -> ServiceRequestMapper.of(context, group, encounter);
+                    case "RDE", "OMP" -> MedicationRequestMapper.of(context, group, encounter);
                     case "VXU" -> ImmunizationMapper.of(context, group, encounter);
                     case "PPR" -> ProblemMapper.of(context, group, encounter);
                     case "SIU" -> List.of(SiuMapper.of(context, group));

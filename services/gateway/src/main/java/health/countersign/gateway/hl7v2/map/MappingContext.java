@@ -13,6 +13,7 @@ import health.countersign.gateway.write.SenderListing;
 import health.countersign.gateway.write.TimestampMapper;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Inte
      * specifies.
      */
     ResourceUpdate fill(ResourceUpdate entry, SegmentGroup group) {
-        return TableDrivenFieldMapper.fill(entry, group, types);
+        return TableDrivenFieldMapper.fill(entry, group, types, Set.of());
     }
 
     /**

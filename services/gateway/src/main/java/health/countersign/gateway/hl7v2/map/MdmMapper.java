@@ -2,18 +2,23 @@ package health.countersign.gateway.hl7v2.map;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
 import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.write.FhirJsonBuilder;
 import health.countersign.gateway.write.ResourceUpdate;
+import health.countersign.gateway.write.Uncertainty;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Translates an HL7 v2 MDM (medical document) message into DocumentReference resources. */
 final class MdmMapper {
@@ -21,15 +26,18 @@ final class MdmMapper {
     private static final String STATUS = "status";
     private static final String CONTENT = "content";
 
-    /** The events that change the status of a document. They do not have to repeat its content. */
-    private static final Set<String> STATUS_EVENTS = Set.of("T04", "T11");
+    /** The events that announce a document or change its status. They do not have to contain the content. */
+    private static final Set<String> NOTIFICATIONS = Set.of("T01", "T03", "T04", "T05", "T07", "T09", "T11");
 
     /** The events that refer to an earlier document by its number (TXA-12). */
-    private static final Set<String> UPDATE_EVENTS = Set.of("T04", "T08", "T11");
+    private static final Set<String> UPDATE_EVENTS = Set.of("T03", "T04", "T07", "T08", "T11");
+
+    private static final Set<String> ADDENDA = Set.of("T05", "T06");
+    private static final Set<String> REPLACEMENTS = Set.of("T09", "T10");
 
     private MdmMapper() {}
 
-    /** Returns the update of the document. For a replacement (T10), the update of the replaced document comes first. */
+    /** Returns the update of the document, preceded by that of its parent document (TXA-13) if it names one. */
     static List<ResourceUpdate> of(MappingContext context, SegmentGroup group, Optional<ObjectNode> visit) {
         Segment txa = group.required("TXA");
         String event = context.message().event();
@@ -41,26 +49,74 @@ final class MdmMapper {
         String key = identifier.isEmpty()
                 ? context.messageScopedKey(group)
                 : identifier.path("value").asText();
-
+        Optional<ResourceUpdate> parent = parent(context, txa, identifier);
+        boolean keepsStatus = UPDATE_EVENTS.contains(event) || ADDENDA.contains(event) || event.equals("T01");
         ResourceUpdate document = context.fill(document(key, identifier), group)
-                .set(STATUS, UPDATE_EVENTS.contains(event) ? "" : "current")
+                .set(STATUS, keepsStatus ? "" : "current")
                 .set(STATUS, availability(txa, event))
                 .setIfAbsent(STATUS, "current")
-                .set("context.encounter", visit.stream().toList())
-                .set(CONTENT, content(context, group));
-        if (STATUS_EVENTS.contains(event)) {
-            document.setIfAbsent(CONTENT, unknownContent());
-        }
+                .set("context.encounter", visit.stream().toList());
+        setContent(document, content(context, group), event, ADDENDA.contains(event) && parent.isEmpty());
         MappingContext.require(document, CONTENT, "OBX^1^5", "The document has no content.");
-        Optional<ResourceUpdate> replaced = event.equals("T10") ? replaced(context, txa, identifier) : Optional.empty();
-        List<ResourceUpdate> documents = replaced.map(old -> List.of(
-                        old,
-                        document.set(
-                                "relatesTo",
-                                List.of(FhirJsonBuilder.object("code", "replaces", "target", old.reference())))))
-                .orElse(List.of(document));
+        parent.ifPresent(found -> relate(document, found, event));
+        List<ResourceUpdate> documents =
+                Stream.concat(parent.stream(), Stream.of(document)).toList();
         ConfidentialityMapper.labelDocuments(context, group, documents);
         return documents;
+    }
+
+    /**
+     * Stores the content. If the message only announces a change, the stored content is marked as uncertain.
+     *
+     * @param appends whether the content is an addendum that may have the number of the document that it adds to
+     */
+    private static void setContent(ResourceUpdate document, List<ObjectNode> content, String event, boolean appends) {
+        if (appends && !content.isEmpty()) {
+            document.edit(stored -> append(stored, content));
+        } else {
+            document.set(CONTENT, content);
+        }
+        if (!content.isEmpty()) {
+            document.edit(Uncertainty::clear);
+        } else if (appends || event.equals("T07")) {
+            document.edit(stored -> {
+                if (stored.has(CONTENT) && !stored.get(CONTENT).equals(FhirJsonBuilder.node(unknownContent()))) {
+                    Uncertainty.mark(stored, "The sender has changed or added to it, but did not send the new text.");
+                }
+            });
+        }
+        if (NOTIFICATIONS.contains(event)) {
+            document.setIfAbsent(CONTENT, unknownContent());
+        }
+    }
+
+    private static void append(ObjectNode document, List<ObjectNode> content) {
+        List<ObjectNode> added = content.stream()
+                .filter(part -> document.path(CONTENT).valueStream().noneMatch(stored -> hasSameBytes(stored, part)))
+                .map(ObjectNode::deepCopy)
+                .toList();
+        added.forEach(part -> part.withObjectProperty("attachment").putIfAbsent("title", TextNode.valueOf("Addendum")));
+        FhirJsonBuilder.replace(document, CONTENT, unknownContent()::contains, added);
+    }
+
+    /** The server moves the data of a large attachment into a file, so that only its size can be compared. */
+    private static boolean hasSameBytes(JsonNode stored, JsonNode sent) {
+        String data = sent.at("/attachment/data").asText();
+        return stored.path("attachment").has("data")
+                ? stored.at("/attachment/data").asText().equals(data)
+                : stored.at("/attachment/size").asInt(-1) == Base64.getDecoder().decode(data).length;
+    }
+
+    /** Only a replacement ends its parent. Any other document adds to it, unless it is stored as its replacement. */
+    private static void relate(ResourceUpdate document, ResourceUpdate parent, String event) {
+        boolean replaces = REPLACEMENTS.contains(event);
+        List<ObjectNode> relation = List.of(
+                FhirJsonBuilder.object("code", replaces ? "replaces" : "appends", "target", parent.reference()));
+        if (replaces || ADDENDA.contains(event)) {
+            document.set("relatesTo", relation);
+        } else {
+            document.setIfAbsent("relatesTo", relation);
+        }
     }
 
     /** Returns the status for the availability (TXA-19). A value that is unknown or contradicts a T11 stays unread. */
@@ -75,29 +131,36 @@ final class MdmMapper {
 
     private static ResourceUpdate document(String key, ObjectNode identifier) {
         return new ResourceUpdate(TYPE, key, List.of(identifier))
+                .orKey(key + "|" + identifier.path("system").asText())
                 .set("masterIdentifier", identifier)
                 .set("subject", ResourceUpdate.patient());
     }
 
-    /** Marks the parent document (TXA-13) as superseded, unless the replacement reuses the parent's number. */
-    private static Optional<ResourceUpdate> replaced(MappingContext context, Segment txa, ObjectNode replacement) {
+    /** Returns the parent document (TXA-13), unless it has the document's own number. A replacement supersedes it. */
+    private static Optional<ResourceUpdate> parent(MappingContext context, Segment txa, ObjectNode own) {
+        boolean replaces = REPLACEMENTS.contains(context.message().event());
         ObjectNode parent = context.identifiers().fromEi(txa.first(13), "");
-        if (parent.isEmpty()) {
+        if (parent.isEmpty() && replaces) {
             context.types()
-                    .warn(
+                    .warnForAttention(
                             Hl7Error.Code.MISSING,
                             txa.location(13),
                             "No document was marked as replaced, because the parent document number is missing.");
         }
-        return Optional.of(parent)
-                .filter(number -> !number.isEmpty() && !number.path("value").equals(replacement.path("value")))
-                .map(number -> document(number.path("value").asText(), number)
-                        .edit(old -> {
-                            if (!old.path(STATUS).asText().equals("entered-in-error")) {
-                                old.put(STATUS, "superseded");
-                            }
-                        })
-                        .setIfAbsent(CONTENT, unknownContent()));
+        String key = parent.path("value").asText();
+        if (parent.isEmpty() || parent.path("value").equals(own.path("value"))) {
+            return Optional.empty();
+        }
+        if (!replaces) {
+            return Optional.of(new ResourceUpdate(TYPE, key, List.of(parent)));
+        }
+        return Optional.of(document(key, parent)
+                .edit(old -> {
+                    if (!old.path(STATUS).asText().equals("entered-in-error")) {
+                        old.put(STATUS, "superseded");
+                    }
+                })
+                .setIfAbsent(CONTENT, unknownContent()));
     }
 
     private static List<ObjectNode> content(MappingContext context, SegmentGroup group) {

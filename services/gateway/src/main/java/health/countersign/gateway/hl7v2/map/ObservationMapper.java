@@ -7,6 +7,7 @@ import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
 import health.countersign.gateway.write.FhirJsonBuilder;
 import health.countersign.gateway.write.ResourceUpdate;
+import health.countersign.gateway.write.Uncertainty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -112,7 +113,9 @@ record ObservationMapper(MappingContext context, Optional<ObjectNode> visit) {
         ObjectNode code = code(obx, order);
         ObjectNode values = ObxValueMapper.of(context.types(), result, code);
         if (!ONLY_STATUS.contains(obx.peekCode(11)) || !obx.values(5).isEmpty()) {
-            entry.edit(observation -> observation.retain("resourceType", "id", "meta", "derivedFrom"));
+            entry.edit(observation -> observation.retain("resourceType", "id", "meta", "derivedFrom", "specimen"));
+        } else {
+            entry.edit(Uncertainty::clear);
         }
         String reportStatus = order.text("OBR", 25).toUpperCase(Locale.ROOT);
 

@@ -30,6 +30,7 @@ final class OruMapper {
     private final Optional<ObjectNode> visit;
     private final ObservationMapper observations;
     private final ResultLinker linker;
+    private final OrganismLinker organisms = new OrganismLinker();
     private final SenderListing listing;
 
     /** The errors for the results and documents that were omitted. */
@@ -62,7 +63,7 @@ final class OruMapper {
      */
     List<ResourceUpdate> reports(SegmentGroup patient) {
         String event = context.message().code() + "^" + context.message().event();
-        boolean specimenFirst = event.equals("OUL^R22");
+        boolean specimenFirst = event.matches("OUL\\^R2[23]");
         List<ResourceUpdate> entries =
                 new ArrayList<>(standaloneObservations(patient.before("ORC", OBR, specimenFirst ? SPM : OBR), ""));
         List<SegmentGroup> orders = specimenFirst
@@ -99,7 +100,7 @@ final class OruMapper {
         return entries;
     }
 
-    /** Regroups an OUL R22, in which a specimen precedes its orders, so that each order ends with its specimen. */
+    /** Regroups an OUL R22 or R23, in which a specimen precedes its orders, so that each order ends with it. */
     private static List<SegmentGroup> ordersBySpecimen(SegmentGroup patient) {
         List<SegmentGroup> orders = new ArrayList<>(patient.before(SPM).split(OBR));
         for (SegmentGroup specimen : patient.split(SPM)) {
@@ -122,11 +123,10 @@ final class OruMapper {
      */
     List<ResourceUpdate> standaloneObservations(SegmentGroup group, String owner) {
         Set<Segment> documents = EncapsulatedDataMapper.documentSegments(group.all(OBX));
+        String omitted = "An embedded document was omitted because it is not part of a report.";
         documents.forEach(obx -> context.types()
-                .warn(
-                        Hl7Error.Code.SEGMENT,
-                        obx.location(5),
-                        "An embedded document was omitted because it is not part of a report."));
+                .warn(MappingWarning.notStored(
+                        "DocumentReference", new Hl7Error(Hl7Error.Code.SEGMENT, obx.location(5), omitted))));
         return ObservationMapper.split(group, documents).stream()
                 .filter(result -> !documents.contains(result.head()) && isReadable(result, SegmentGroup.of()))
                 .map(result -> {
@@ -170,14 +170,14 @@ final class OruMapper {
         List<ResourceUpdate> specimens = new SpecimenMapper(context).of(order, key);
         Set<Segment> documents = EncapsulatedDataMapper.documentSegments(order.all(OBX));
         List<SegmentGroup> parts = ObservationMapper.split(order, documents);
-        List<ResourceUpdate> results = results(
+        List<ObservationMapper.Result> mapped = results(
                 order,
                 parts.stream().filter(part -> !documents.contains(part.head())).toList(),
                 report,
                 parent);
-        if (specimens.size() == 1) {
-            results.forEach(result -> result.set("specimen", specimens.get(0).reference()));
-        }
+        SpecimenMapper.link(order, specimens, mapped);
+        List<ResourceUpdate> results =
+                mapped.stream().map(ObservationMapper.Result::update).toList();
         Optional<ResourceUpdate> request = ServiceRequestMapper.referenced(context, order);
         Stream<SegmentGroup> annotated = Stream.concat(
                 Stream.of(order.before(OBX, SPM)), parts.stream().filter(part -> documents.contains(part.head())));
@@ -208,7 +208,7 @@ final class OruMapper {
         return report;
     }
 
-    private List<ResourceUpdate> results(
+    private List<ObservationMapper.Result> results(
             SegmentGroup order, List<SegmentGroup> parts, ResourceUpdate report, Optional<ResultLinker.Parent> parent) {
         Segment obr = order.required(OBR);
         String key = key(order);
@@ -230,8 +230,9 @@ final class OruMapper {
         }
         if (parent.isEmpty()) {
             linker.linkBySubId(obr, key, results);
+            organisms.link(linker.parentOrder(obr, key), results);
         }
-        return results.stream().map(ObservationMapper.Result::update).toList();
+        return results;
     }
 
     private ResourceUpdate describe(ResourceUpdate report, SegmentGroup order) {

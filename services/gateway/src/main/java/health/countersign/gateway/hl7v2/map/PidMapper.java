@@ -56,7 +56,7 @@ final class PidMapper {
     private static void warnIfContradicted(MappingContext context, Segment pid, int indicator, int detail) {
         if (pid.peekCode(indicator).equals("N") && !pid.first(detail).isEmpty()) {
             context.types()
-                    .warn(
+                    .warnOmitted(
                             Hl7Error.Code.TABLE_VALUE,
                             pid.location(indicator),
                             "The value contradicts PID-" + detail + " and was omitted.");

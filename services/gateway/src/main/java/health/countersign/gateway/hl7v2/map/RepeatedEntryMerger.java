@@ -2,6 +2,7 @@ package health.countersign.gateway.hl7v2.map;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.gateway.hl7v2.wire.Hl7Error;
+import health.countersign.gateway.write.EntryNames;
 import health.countersign.gateway.write.ResourceUpdate;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,6 +19,9 @@ final class RepeatedEntryMerger {
     private static final Set<String> LISTS = Set.of("reaction", "presentedForm", "specimen");
     /** The elements that the updates themselves merge or rank. */
     private static final Set<String> MERGED_BY_UPDATES = Set.of("meta", "identifier", "result", "verificationStatus");
+
+    private static final String CLINICAL_ELEMENTS =
+            "clinicalStatus|reaction|severity|dos(e|age).*|medication.*|value.*|conclusion|presentedForm";
 
     private RepeatedEntryMerger() {}
 
@@ -54,13 +58,19 @@ final class RepeatedEntryMerger {
             } else if (name.equals("criticality") && texts.contains("high")) {
                 last.set(name, "high");
             } else if (values.size() > 1) {
-                context.types()
-                        .warn(
-                                Hl7Error.Code.SEGMENT,
-                                "",
-                                "Several segments describe the same %s. Only the last '%s' was written."
-                                        .formatted(last.type(), name));
+                context.types().warn(conflict(last, name));
             }
         });
+    }
+
+    private static MappingWarning conflict(ResourceUpdate entry, String element) {
+        String text = "Several segments describe the same %s. Only the last '%s' was written."
+                .formatted(entry.type(), element);
+        boolean clinical = EntryNames.isClinical(entry.type()) && element.matches(CLINICAL_ELEMENTS);
+        return new MappingWarning(
+                new Hl7Error(Hl7Error.Code.SEGMENT, "", text),
+                clinical ? MappingWarning.Kind.ATTENTION : MappingWarning.Kind.ROUTINE,
+                "",
+                EntryNames.describe(entry.create()));
     }
 }

@@ -141,11 +141,12 @@ final class ResultLinker {
     }
 
     /** Returns whether a result's value or flag is an interpretation such as S or R. Such a result never leads. */
-    private static boolean isSusceptibility(Segment obx) {
+    static boolean isSusceptibility(Segment obx) {
         return Stream.of(5, 8).anyMatch(field -> obx.peekCode(field).matches("[SIR]|SDD|NS|SUSCEPTIBLE|RESISTANT"));
     }
 
-    private static String group(Segment obx) {
+    /** Returns the group of a result, which is the first part of its sub-id (OBX-4). */
+    static String group(Segment obx) {
         return obx.text(4).split("\\.", -1)[0];
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param systems maps the name of an assigning authority or local coding system to its FHIR system URI
  * @param organization the organization that runs this gateway
  * @param bills whether the organization is a billing office, which writes charges instead of patients and clinical data
- * @param replaces whether a repeated report, allergy list or diagnosis list replaces the sender's earlier one
+ * @param replaces whether a repeated report, allergy list or diagnosis list is complete
  */
 public record SenderDefaults(
         ZoneId zone, Map<String, URI> systems, String organization, boolean bills, boolean replaces) {

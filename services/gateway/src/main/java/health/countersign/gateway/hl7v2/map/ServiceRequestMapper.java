@@ -7,16 +7,19 @@ import health.countersign.gateway.hl7v2.wire.InvalidMessageException;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
 import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.OrderChange;
 import health.countersign.gateway.write.ResourceUpdate;
+import health.countersign.gateway.write.Uncertainty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Translates the orders in HL7 v2 ORM and OML messages into FHIR ServiceRequest resources. */
+/** Translates the orders for services in ORM, OML, OMG and OMI messages into ServiceRequest resources. */
 final class ServiceRequestMapper {
     private static final String TYPE = "ServiceRequest";
     private static final String STATUS = "status";
@@ -55,14 +58,9 @@ final class ServiceRequestMapper {
         if (patient.first("OBR").isEmpty()) {
             patient.required("ORC");
         }
-        if (patient.first("RXO")
-                .or(() -> patient.first("ODS"))
-                .or(() -> patient.first("RQD"))
-                .isPresent()) {
+        if (patient.first("ODS").or(() -> patient.first("RQD")).isPresent()) {
             throw new InvalidMessageException(
-                    Hl7Error.Code.MESSAGE_TYPE,
-                    "ORC^1",
-                    "Diet and supply orders are not supported. Send medication orders as RDE.");
+                    Hl7Error.Code.MESSAGE_TYPE, "ORC^1", "Diet and supply orders are not supported.");
         }
         OruMapper results = OruMapper.of(context, visit);
         List<ResourceUpdate> entries = new ArrayList<>();
@@ -77,6 +75,12 @@ final class ServiceRequestMapper {
             ConfidentialityMapper.labelAll(observations, labels.get(own));
             ConfidentialityMapper.labelAll(List.of(request), labels.get(own));
             entries.addAll(observations);
+            if (context.message().code().equals("ORM")) {
+                List<ResourceUpdate> prescription = MedicationRequestMapper.possiblyMeantBy(context, order).stream()
+                        .toList();
+                ConfidentialityMapper.labelAll(prescription, labels.get(own));
+                entries.addAll(prescription);
+            }
             entries.add(request.set(
                     "supportingInfo",
                     observations.stream().map(ResourceUpdate::reference).toList()));
@@ -98,7 +102,7 @@ final class ServiceRequestMapper {
         reported.ifPresent(
                 status -> markIfSameStatus(status, "order-status", CodeMappingTables.fhir("order-control", control)));
         ConfidentialityMapper.labelDiagnoses(context, order, entry);
-        return context.fill(entry.addIdentifiers(entry.identifiers()), order)
+        context.fill(entry.addIdentifiers(entry.identifiers()), order)
                 .set(STATUS, CodeMappingTables.fhir("order-control", control))
                 .set(
                         STATUS,
@@ -110,6 +114,14 @@ final class ServiceRequestMapper {
                 .set("reasonCode", reasons(context, order, entry))
                 .edit(comment(order.before("OBX").notes()))
                 .edit(NoteMapper.labeled(CLINICAL_INFORMATION, clinicalInformation(order)));
+        ObjectNode sent = entry.create();
+        return entry.edit(Uncertainty::clear)
+                .changingOrder(new OrderChange(
+                        OrderControl.action(
+                                control, Optional.of(sent.path(STATUS).asText())),
+                        sent.has("code") ? OrderChange.Detail.NAMED : OrderChange.Detail.UNNAMED,
+                        Set.of(),
+                        context.identifiers().defaults().organization()));
     }
 
     /** Marks an order status (ORC-5) as read if it agrees with the status that the order control implies. */

@@ -44,16 +44,16 @@ final class SiuMapper {
         }
         minutes(mapped).ifPresent(length -> markIfSameDuration(group.required("SCH"), length));
         String event = context.message().event();
-        boolean canceled = event.equals("S15") && !mapped.path(STATUS).asText().matches("noshow|entered-in-error");
+        String ending = ending(event, mapped.path(STATUS).asText());
         List<ObjectNode> others = otherParticipants(context, group);
         return context.fill(entry, group)
                 .set(STATUS, !mapped.has(STATUS) && event.matches("S1[23]") ? "booked" : "")
-                .set(STATUS, canceled ? "cancelled" : "")
+                .set(STATUS, ending)
                 .setIfAbsent(STATUS, "booked")
                 .set("comment", group.notes())
                 .set(
                         "cancelationReason",
-                        canceled
+                        ending.matches("cancelled|noshow")
                                 ? group.value("SCH", 6)
                                         .map(why -> context.types().concept(why, ""))
                                 : "")
@@ -65,6 +65,16 @@ final class SiuMapper {
                                 : Stream.concat(Stream.of(participant(ResourceUpdate.patient())), others.stream())
                                         .toList())
                 .setIfAbsent(PARTICIPANT, List.of(participant(ResourceUpdate.patient())));
+    }
+
+    /** Returns the status of an event that ends an appointment, or an empty string. */
+    private static String ending(String event, String reported) {
+        return switch (event) {
+            case "S15", "S16" -> reported.matches("noshow|entered-in-error") ? "" : "cancelled";
+            case "S17" -> "entered-in-error";
+            case "S26" -> "noshow";
+            default -> "";
+        };
     }
 
     /** Marks the duration (SCH-9, SCH-10) as read if it agrees with the appointment's length in minutes. */

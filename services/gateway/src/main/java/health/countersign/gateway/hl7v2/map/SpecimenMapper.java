@@ -1,12 +1,18 @@
 package health.countersign.gateway.hl7v2.map;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.hl7v2.wire.Segment;
 import health.countersign.gateway.hl7v2.wire.Value;
 import health.countersign.gateway.write.FhirJsonBuilder;
 import health.countersign.gateway.write.ResourceUpdate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Translates the specimens of a report, from its SPM segments or else from the specimen source (OBR-15). */
@@ -19,8 +25,69 @@ record SpecimenMapper(MappingContext context) {
                 ? order.value("OBR", 15).map(source -> fromSource(source, orderKey)).stream()
                         .toList()
                 : specimens.stream()
-                        .map(specimen -> fromSegment(specimen, orderKey))
+                        .map(specimen ->
+                                fromSegment(specimen, orderKey).setIfAbsent("type", sourceType(order, specimen)))
                         .toList();
+    }
+
+    /** Returns the type in the specimen source (OBR-15) for an SPM that has no type of its own. */
+    private Optional<ObjectNode> sourceType(SegmentGroup order, SegmentGroup specimen) {
+        return order.value("OBR", 15)
+                .filter(source -> specimen.value("SPM", 4).isEmpty())
+                .map(source -> context.types().concept(source.part(1), ""));
+    }
+
+    /**
+     * Ties each result to its specimen. If an order has several, a result belongs to the one that it names (OBX-33), or
+     * to the one that it follows if every specimen precedes results of its own. Any other result only names the
+     * possible types.
+     *
+     * @param specimens the result of {@link #of} for the order
+     */
+    static void link(SegmentGroup order, List<ResourceUpdate> specimens, List<ObservationMapper.Result> results) {
+        List<SegmentGroup> groups = order.split("SPM");
+        List<JsonNode> types = specimens.stream()
+                .map(specimen -> specimen.create().path("type"))
+                .toList();
+        boolean interleaved = order.before("SPM").first("OBX").isEmpty()
+                && groups.stream().allMatch(group -> group.first("OBX").isPresent());
+        Map<String, Integer> byNumber = new HashMap<>();
+        Map<Segment, Integer> byPosition = new HashMap<>();
+        IntStream.range(0, groups.size()).forEach(index -> {
+            numbers(groups.get(index).head().peek(2)).forEach(number -> byNumber.put(number, index));
+            groups.get(index).all("OBX").forEach(obx -> byPosition.put(obx, index));
+        });
+        String possible = types.stream()
+                .map(type -> firstOf(type, "/text", "/coding/0/display", "/coding/0/code"))
+                .distinct()
+                .collect(Collectors.joining(" or "));
+        for (ObservationMapper.Result result : results) {
+            Optional<Integer> index = specimens.size() == 1
+                    ? Optional.of(0)
+                    : numbers(result.obx().first(33))
+                            .map(byNumber::get)
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .or(() -> Optional.ofNullable(interleaved ? byPosition.get(result.obx()) : null));
+            index.ifPresentOrElse(
+                    found -> result.update()
+                            .set("specimen", specimens.get(found).reference())
+                            .ofSpecimenType(firstOf(types.get(found), "/coding/0/code", "/text")),
+                    () -> result.update().set("specimen", FhirJsonBuilder.object("display", possible)));
+        }
+    }
+
+    /** Returns the placer's and the filler's number of a specimen (data type EIP). */
+    private static Stream<String> numbers(Value pair) {
+        return Stream.of(1, 2).map(part -> pair.part(part).text(1)).filter(number -> !number.isEmpty());
+    }
+
+    private static String firstOf(JsonNode concept, String... pointers) {
+        return Stream.of(pointers)
+                .map(pointer -> concept.at(pointer).asText())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     private ResourceUpdate fromSegment(SegmentGroup specimen, String orderKey) {

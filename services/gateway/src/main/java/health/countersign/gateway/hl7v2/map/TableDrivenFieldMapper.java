@@ -29,9 +29,14 @@ final class TableDrivenFieldMapper {
     /**
      * Copies fields from the HL7 v2 segments into the FHIR resource update. It uses the rows of the mapping table
      * {@code fields.txt} for the resource's type.
+     *
+     * @param except the elements to leave as they are; their fields stay unread
      */
-    static ResourceUpdate fill(ResourceUpdate entry, SegmentGroup group, DataTypeMapper types) {
+    static ResourceUpdate fill(ResourceUpdate entry, SegmentGroup group, DataTypeMapper types, Set<String> except) {
         for (List<String> row : ROWS.get(entry.type())) {
+            if (except.contains(row.get(3))) {
+                continue;
+            }
             String[] type = (row.get(2) + ":").split(":", -1);
             List<List<Value>> alternatives = Stream.of(row.get(1).split("\\|", -1))
                     .map(field -> values(field, group))

@@ -1,0 +1,141 @@
+package health.countersign.gateway.write;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.gateway.write.ResourceUpdate.Extent;
+import health.countersign.gateway.write.RetractionPlanner.Item;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compares the allergies or diagnoses of a message with those that its sender listed before. An omitted or
+ * contradicted entry stays current and is marked as uncertain, because the message does not say that it has ended.
+ *
+ * @param current a live view of the patient's resources, keyed by {@code Type/id}
+ * @param writer receives each changed resource
+ */
+record ListOmissionPlanner(
+        String patient, Map<String, ObjectNode> current, Consumer<ObjectNode> writer, EntryOwnership ownership) {
+    private static final String ALLERGY = "AllergyIntolerance";
+
+    /** Returns a copy of an allergy or diagnosis in which another organization that wrote it also lists it. */
+    ObjectNode withAuthor(ObjectNode resource, SenderListing listing) {
+        ObjectNode copy = resource.deepCopy();
+        if (Set.of(ALLERGY, "Condition").contains(resource.path("resourceType").asText())) {
+            ownership
+                    .author(resource)
+                    .filter(author -> !author.equals(listing.organization()))
+                    .ifPresent(author -> SenderListing.addAuthor(copy, author));
+        }
+        return copy;
+    }
+
+    /** Writes the effects of a message's allergies, or of its diagnoses. The list must not be empty. */
+    void plan(List<Item> items) {
+        Item first = items.get(0);
+        Set<String> sent = items.stream().map(Item::path).collect(Collectors.toSet());
+        if (first.update().type().equals(ALLERGY)) {
+            withdrawPlaceholders(first);
+            resolveDenials(first, sent);
+        }
+        if (first.update().extent() == Extent.WHOLE) {
+            markOmitted(items, sent);
+        }
+    }
+
+    /** Returns the patient's entries of the same type and visit as the given entry. */
+    private Stream<ObjectNode> siblings(Item item) {
+        return List.copyOf(current.values()).stream()
+                .filter(entry -> Stream.of("resourceType", "encounter")
+                        .allMatch(name -> entry.path(name).equals(item.sent().path(name))))
+                .filter(entry -> Stream.of("/patient/reference", "/subject/reference")
+                        .anyMatch(subject -> entry.at(subject).asText().equals("Patient/" + patient)));
+    }
+
+    /** Withdraws the entries in which an earlier release stored a text such as "Unable to assess" as an allergen. */
+    private void withdrawPlaceholders(Item first) {
+        siblings(first)
+                .filter(entry -> first.listing().lists(entry)
+                        && entry.has("code")
+                        && MissingAllergyInformation.isOnlyContent(entry))
+                .forEach(entry -> withdraw(entry, first.listing()));
+    }
+
+    /**
+     * Handles each statement such as "No known allergies" that denies a current allergy. A later allergy of the same
+     * sender ends the statement. Otherwise, the two contradict each other.
+     */
+    private void resolveDenials(Item first, Set<String> sent) {
+        SenderListing listing = first.listing();
+        Map<Boolean, List<ObjectNode>> byDenial = siblings(first)
+                .filter(ListedEntryStatus::isCurrent)
+                .collect(Collectors.partitioningBy(
+                        entry -> ListedEntryStatus.deniedCategory(entry).isPresent()));
+        for (ObjectNode denial : byDenial.get(true)) {
+            String category = ListedEntryStatus.deniedCategory(denial).orElseThrow();
+            List<ObjectNode> denied = byDenial.get(false).stream()
+                    .filter(allergy -> ListedEntryStatus.mayBelongTo(allergy, category))
+                    .toList();
+            boolean isSent = sent.contains(UpdateBundleBuilder.path(denial));
+            boolean isDisproved = denied.stream().anyMatch(entry -> sent.contains(UpdateBundleBuilder.path(entry)));
+            if (!listing.hasListed(denial) || !(isSent || isDisproved)) {
+                continue;
+            }
+            if (!isSent && !listing.isOlderThan(denial)) {
+                withdraw(denial, listing);
+            } else if (denied.stream().anyMatch(allergy -> isVisibleWith(allergy, denial))) {
+                ObjectNode next = denial.deepCopy();
+                Uncertainty.mark(next, "The record also has an allergy that this statement denies.");
+                writer.accept(next);
+            }
+        }
+    }
+
+    /** A mark on a shared entry must not reveal that a restricted one exists. */
+    private static boolean isVisibleWith(JsonNode allergy, JsonNode denial) {
+        return ConfidentialityCodes.ofResource(allergy).isEmpty()
+                || ConfidentialityCodes.ofResource(denial).isPresent();
+    }
+
+    private void markOmitted(List<Item> items, Set<String> sent) {
+        Item first = items.get(0);
+        SenderListing listing = first.listing();
+        if (siblings(first).anyMatch(listing::isOlderThan)) {
+            return;
+        }
+        Set<String> denied = items.stream()
+                .flatMap(item -> ListedEntryStatus.deniedCategory(item.sent()).stream())
+                .collect(Collectors.toSet());
+        siblings(first)
+                .filter(entry -> !sent.contains(UpdateBundleBuilder.path(entry)) && listing.lists(entry))
+                .forEach(entry -> {
+                    ObjectNode next = withAuthor(entry, listing);
+                    listing.write(next, false);
+                    if (!SenderListing.isListed(next) && ListedEntryStatus.isCurrent(next)) {
+                        Uncertainty.mark(next, reason(next, denied));
+                    }
+                    writer.accept(next);
+                });
+    }
+
+    private static String reason(JsonNode entry, Set<String> deniedCategories) {
+        if (!entry.path("resourceType").asText().equals(ALLERGY)) {
+            return "The sender's latest diagnosis list for this visit omits it.";
+        }
+        return ListedEntryStatus.deniedCategory(entry).isEmpty()
+                        && deniedCategories.stream().anyMatch(denied -> ListedEntryStatus.mayBelongTo(entry, denied))
+                ? "The sender later reported no known allergies, but did not withdraw this one."
+                : "The sender's latest allergy list omits it, without a reason.";
+    }
+
+    private void withdraw(ObjectNode entry, SenderListing listing) {
+        ObjectNode next = withAuthor(entry, listing);
+        ListedEntryStatus.withdraw(next, listing, false);
+        writer.accept(next);
+    }
+}

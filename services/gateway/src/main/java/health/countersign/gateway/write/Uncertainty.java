@@ -1,0 +1,41 @@
+package health.countersign.gateway.write;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URL;
+import java.util.List;
+
+/** The extension that tells a clinician why the status or content of an entry is doubtful. */
+public final class Uncertainty {
+    private static final String URL = "https://countersign.health/uncertainty";
+    private static final String EXTENSION = "extension";
+
+    private Uncertainty() {}
+
+    /** Marks an entry as uncertain. The reason is one short sentence, and replaces any earlier reason. */
+    public static void mark(ObjectNode entry, String reason) {
+        FhirJsonBuilder.replace(
+                entry,
+                EXTENSION,
+                Uncertainty::isMark,
+                List.of(FhirJsonBuilder.object("url", URL, "valueString", reason)));
+    }
+
+    public static void clear(ObjectNode entry) {
+        FhirJsonBuilder.replace(entry, EXTENSION, Uncertainty::isMark, List.of());
+    }
+
+    /** Returns the reason why an entry is uncertain, or an empty string if it is not. */
+    public static String reason(JsonNode entry) {
+        return entry.path(EXTENSION)
+                .valueStream()
+                .filter(Uncertainty::isMark)
+                .map(extension -> extension.path("valueString").asText())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static boolean isMark(JsonNode extension) {
+        return extension.path("url").asText().equals(URL);
+    }
+}
