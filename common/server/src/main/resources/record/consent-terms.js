@@ -84,6 +84,16 @@ export const confidentiality = (resource) => highestLevel([
   ...resource.resourceType === 'DocumentReference' ? many(resource.securityLabel).flatMap((label) => many(label?.coding)) : [],
 ]);
 
+/**
+ * Returns the `meta` element for a resource that must be as confidential as some others, or no element if none is restricted.
+ *
+ * @type {(resources: any[]) => {meta?: object}}
+ */
+export function labeledLike(resources) {
+  const code = highestLevel(resources.map((each) => ({ code: confidentiality(each) })));
+  return code ? { meta: { security: [{ system: CONFIDENTIALITY, code }] } } : {};
+}
+
 /** @type {(consent: any) => Level | undefined} */
 export const permittedLevel = (consent) => highestLevel(many(consent.provision?.securityLabel));
 

@@ -1,16 +1,18 @@
 // One entry of a record: what it says, who recorded it, what others remarked, and all of it on demand.
 
+import { currentEntries, sourceName, sourceNames } from './attribution.js';
 import { correctMistake } from './change.js';
 import { labels } from './chart/words.js';
 import { confidentiality } from './consent-terms.js';
-import { entryActions } from './editing/actions.js';
+import { entryActions, separateButton } from './editing/actions.js';
 import { el } from './element.js';
 import { history } from './history.js';
 import { originalParts } from './original.js';
-import { button, dialog, later } from './parts.js';
+import { button, dialog, later, list } from './parts.js';
 import { mayCorrect } from './permissions.js';
 import { checkEntry } from './proof.js';
 import { formatInstant } from './reading/time.js';
+import { terms } from './reconcile/words.js';
 import { group } from './record.js';
 import { words } from './words.js';
 
@@ -20,9 +22,10 @@ export const remarks = (entries, consortium) => [...group(entries.flatMap((each)
 
 /** Who recorded an entry, and what the others said of it. */
 export function source(entry, view) {
+  const entries = currentEntries(entry);
   return [
-    el('small', {}, words.recordedBy(view.consortium.name(entry.author), entry.at && formatInstant(entry.at))),
-    remarks([entry], view.consortium).map((text) => el('small', { class: 'remark' }, text)),
+    el('small', {}, words.recordedBy(sourceNames(entries, view), entries.length === 1 && entry.at && formatInstant(entry.at))),
+    remarks(entries, view.consortium).map((text) => el('small', { class: 'remark' }, text)),
   ];
 }
 
@@ -39,9 +42,29 @@ export const notes = (entry, view) => view.record.read(entry).notes.map((text) =
 
 const details = (entry, view) => [el('div', { class: 'entry-details' }, view.record.read(entry).details.join(' · ')), notes(entry, view)];
 
-/** An entry in a list. */
+/** Returns one entry of a line as it reads on its own. */
+const memberEntry = ({ entry, reading }) => ({ ...entry, reading });
+
+/** Returns the entries of a line that disagree, or that have another dosage. */
+const variants = ({ line }, view) => line?.variants.length > 0 && el('ul', { class: 'variants' }, line.variants.map(memberEntry)
+  .map((each) => el('li', {}, `${sourceName(each, view)}: `, name(each, view), el('div', { class: 'entry-details' }, view.record.read(each).details.join(' · ')))));
+
+/** Returns a disclosure with every entry of a line, and with the decisions of clinicians about it. */
+function allEntries({ line }, view) {
+  const row = (member) => {
+    const entry = memberEntry(member);
+    return [member.role !== 'current' && [el('span', { class: 'label' }, terms.roles[member.role]), ' '], name(entry, view),
+      el('span', { class: 'entry-actions' }, line.members.length > 1 && separateButton(entry, view)), details(entry, view), source(entry, view)];
+  };
+  return [
+    line?.members.length > 1 && el('div', { class: 'line-entries screen' }, lazyDetails(terms.allEntries(line.members.length), () => el('div', {}, list(line.members, row, '')))),
+    line?.decisions.map((each) => el('small', {}, name(each, view, terms.decision), ` ${[each.resource.author?.display, each.resource.detail].filter(Boolean).join(': ')}`)),
+  ];
+}
+
+/** An entry or a line in a list. */
 export const item = (entry, view) => [
-  name(entry, view), el('span', { class: 'entry-actions' }, entryActions(entry, view)), details(entry, view), source(entry, view)];
+  name(entry, view), el('span', { class: 'entry-actions' }, entryActions(entry, view)), details(entry, view), variants(entry, view), source(entry, view), allEntries(entry, view)];
 
 /** Returns a disclosure whose content is created when it is first opened. */
 function lazyDetails(title, create) {
@@ -59,7 +82,7 @@ async function elements(entry, view) {
 
 function open(entry, view) {
   const box = dialog(view.record.title(entry),
-    el('div', { class: 'entry-summary', tabindex: '-1', autofocus: true }, qualifiers(entry, view), details(entry, view), source(entry, view)),
+    el('div', { class: 'entry-summary', tabindex: '-1', autofocus: true }, qualifiers(entry, view), details(entry, view), variants(entry, view), source(entry, view), allEntries(entry, view)),
     later(() => elements(entry, view), (list) => list),
     !(view.isPatient && view.record.directory.has(entry.reference)) && checkEntry(entry, view),
     originalParts(entry, view),

@@ -5,6 +5,7 @@ import { isDeceased } from './reading/patient.js';
 import { read } from './reading/reading.js';
 import { isEnteredInError } from './reading/status.js';
 import { newestFirst } from './reading/time.js';
+import { Reconciler } from './reconcile/reconciler.js';
 import { words } from './words.js';
 
 /** What a reference names on its card, however it was signed: Type/id, an address, or the id alone of urn:uuid:id. */
@@ -71,10 +72,12 @@ export class Record {
     /** The time for which the entries are read, in milliseconds since the epoch. */
     this.now = Date.now();
     // A death that one organization recorded applies to the whole record, unless the linked cards may be different people.
-    const isOnePerson = this.cardsWithFlag('link-contradictory').length === 0;
-    const { deceasedBoolean, deceasedDateTime } = (isOnePerson && this.of('Patient').find((each) => isDeceased(each.resource)))?.resource ?? {};
+    this.isOnePerson = this.cardsWithFlag('link-contradictory').length === 0;
+    const { deceasedBoolean, deceasedDateTime } = (this.isOnePerson && this.of('Patient').find((each) => isDeceased(each.resource)))?.resource ?? {};
     /** The Patient resource against which the entries are read. */
     this.subject = { ...this.patient?.resource, ...deceasedBoolean && { deceasedBoolean }, ...deceasedDateTime && { deceasedDateTime } };
+    /** The clinical lists, with one line for each fact. */
+    this.reconciled = new Reconciler(this);
   }
 
   reads(section) { return this.cards[0].sections[section].readable; }
@@ -104,12 +107,14 @@ export class Record {
    * @returns {import('./reading/reading.js').Reading}
    */
   read(entry) {
-    if (!this.#readings.has(entry.resource)) {
-      const resolve = (reference) => this.target(entry, reference)?.resource;
-      this.#readings.set(entry.resource, read(entry.resource, { now: this.now, patient: this.subject, resolve }));
-    }
+    const { reading } = entry;
+    if (reading) return reading;
+    if (!this.#readings.has(entry.resource)) this.#readings.set(entry.resource, read(entry.resource, this.contextOf(entry)));
     return this.#readings.get(entry.resource);
   }
+
+  /** @returns {import('./reading/reading.js').Context} */
+  contextOf(entry) { return { now: this.now, patient: this.subject, resolve: (reference) => this.target(entry, reference)?.resource }; }
 
   title(entry) { return isLinkHolder(entry.resource) ? words.linkHolder : this.read(entry).title; }
 

@@ -8,7 +8,6 @@ import { amountPaid, claimRows, claimState } from './chart/billing.js';
 import { otherTypes } from './chart/lists.js';
 import { describeGaps } from './chart/notices.js';
 import { plotsOf } from './chart/plots.js';
-import { resultSeries } from './chart/results.js';
 import { recentActivity } from './chart/visits.js';
 import { languages as chartLanguages } from './chart/words.js';
 import { consentCards } from './consent-dialog.js';
@@ -96,7 +95,7 @@ test('results out of range come first, and only with a range or a word of the la
   const usual = { referenceRange: [{ low: { value: 4 }, high: { value: 6 } }] };
   assert.deepEqual([result('a', 5, usual), result('a', 7, usual), result('a', 3, usual), result('a', 700)].map((each) => summarize(read(each)).match(/\w+ range(?= ·)/)?.[0]), [undefined, 'above range', 'below range', undefined]);
   const record = new Record([card([result('well', 5, usual), result('ill', 9, usual)])]);
-  assert.deepEqual(resultSeries(record).map(({ latest }) => latest.id), ['ill', 'well']);
+  assert.deepEqual(record.reconciled.series().map(({ latest }) => latest.id), ['ill', 'well']);
 });
 
 test('a claim comes with its answer and its payments', () => {
@@ -180,7 +179,7 @@ test('no result is hidden behind another one, or for want of a value', () => {
   const result = (id, more) => ({ resourceType: 'Observation', id, code: coded('1', id), ...more });
   const pressure = result('ward', { component: [{ valueQuantity: { value: 190 }, interpretation: [coded('H')] }] });
   const record = new Record([card([result('lab', { valueString: 'clear' }), pressure, result('broken', { dataAbsentReason: { text: 'tube broke' } })])]);
-  assert.deepEqual(resultSeries(record).map(({ latest }) => [latest.id, record.read(latest).details[0]]), [['ward', '190'], ['lab', 'clear'], ['broken', 'no value: tube broke']]);
+  assert.deepEqual(record.reconciled.series().map(({ latest }) => [latest.id, record.read(latest).details[0]]), [['ward', '190'], ['lab', 'clear'], ['broken', 'no value: tube broke']]);
 });
 
 test('a chart plots one unit, and marks every other dated result', () => {
@@ -192,7 +191,7 @@ test('a chart plots one unit, and marks every other dated result', () => {
     result('04', { value: 9, unit: 'mg/dL' }, { status: 'cancelled' }),
     result('05', { value: 1.9, unit: 'mg/dL' }, { interpretation: [coded('H')] }),
   ])]);
-  const [plot, ...others] = plotsOf(resultSeries(record)[0], undefined);
+  const [plot, ...others] = plotsOf(record.reconciled.series()[0], undefined);
   assert.deepEqual(others, []);
   assert.deepEqual(plot.lines[0].points.map(({ value, isAbnormal }) => [value, isAbnormal]), [[1, false], [1.9, true]]);
   assert.deepEqual(plot.markers.map(({ text }) => text), ['canceled', '< 0.2 mg/dL', '354 µmol/L']);

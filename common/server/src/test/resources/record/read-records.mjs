@@ -6,7 +6,7 @@ const { now, timeZone, records } = JSON.parse(readFileSync(process.argv[2], 'utf
 // The readers create their formatters when they are loaded.
 process.env.TZ = timeZone;
 const { isAlert } = await import('./reading/alert.js');
-const { groupResults } = await import('./reading/series.js');
+const { reconcile } = await import('./reconciled-record.mjs');
 const { read } = await import('./reading/reading.js');
 const { newestFirst } = await import('./reading/time.js');
 const { terms } = await import('./reading/words.js');
@@ -17,12 +17,15 @@ function readRecord({ resources, targets }) {
   const patient = resources.find((each) => each.resourceType === 'Patient');
   const context = { now, patient, resolve: ({ reference }) => resources[targets[reference]] };
   const ordered = newestFirst(resources.map((resource, index) => ({ resource, index })));
+  const { record, lines, series } = reconcile(resources.map((resource) => ({ resource })), { now, targets: (address) => resources[targets[address]] });
   return {
     readings: resources.map((resource) => read(resource, context)).map((each) => ({ ...each, group: constant(each.group), severity: constant(each.severity) })),
     alerts: resources.map((resource) => isAlert(resource, now)),
     order: ordered.map(({ index }) => index),
-    series: groupResults(ordered.filter(({ resource }) => resource.resourceType === 'Observation'), patient)
-      .map(({ entries, latest, severity }) => ({ entries: entries.map(({ index }) => index), latest: latest.index, severity: constant(severity) })),
+    lines: [
+      ...lines.map(({ reading, line }) => [reading.title, ...reading.labels, ...reading.details, ...reading.notes, line.members.length, line.variants.length, constant(reading.group)].join(' · ')),
+      ...series.map(({ latest, concurrent, entries }) => [...[latest, ...concurrent].map((each) => each.id), entries.length, ...record.read(latest).labels].join(' · ')),
+    ],
   };
 }
 

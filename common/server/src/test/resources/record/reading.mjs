@@ -10,11 +10,10 @@ const now = Date.parse(table.now);
 // The readers create their formatters when they are loaded.
 process.env.TZ = table.timeZone;
 const { isAlert } = await import('./reading/alert.js');
-const { groupResults } = await import('./reading/series.js');
 const { ageAt } = await import('./reading/patient.js');
 const { currentPregnancyTest } = await import('./reading/pregnancy.js');
 const { read, summarize } = await import('./reading/reading.js');
-const { newestFirst } = await import('./reading/time.js');
+const { reconcile } = await import('./reconciled-record.mjs');
 const { languages } = await import('./reading/words.js');
 
 /** Versions of ICU differ in the spaces that they put into times. */
@@ -28,13 +27,6 @@ for (const example of table.readings) {
   test(example.name, () => {
     const actual = Object.entries({ ...read(example.resource, contextOf(example)), isAlert: isAlert(example.resource, now) });
     assert.deepEqual(withPlainSpaces(Object.fromEntries(actual.filter(([, value]) => value && value.length !== 0))), example.expected);
-  });
-}
-
-for (const { name, resources, expected } of table.series) {
-  test(name, () => {
-    const series = groupResults(newestFirst(resources.map((resource) => ({ resource }))), undefined);
-    assert.deepEqual(series.map(({ latest, entries }) => ({ latest: latest.resource.id, entries: entries.map((each) => each.resource.id) })), expected);
   });
 }
 
@@ -71,7 +63,7 @@ test('a malformed element never makes a reader fail or print a JavaScript value'
       for (const resource of withReplacedElement(example.resource, replacement)) {
         const reading = read(resource, contextOf(example));
         isAlert(resource, now);
-        groupResults(newestFirst([{ resource }]), undefined);
+        reconcile([{ resource }], { now });
         assert.doesNotMatch(`${reading.title} ${summarize(reading)}`, /undefined|NaN|\[object|native code|null/, JSON.stringify(resource));
       }
     }

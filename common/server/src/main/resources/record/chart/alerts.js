@@ -1,5 +1,6 @@
 // The part of the banner that nobody may overlook: allergies, flags, resuscitation status, pregnancy, implants and doubts about identity.
 
+import { currentEntries } from '../attribution.js';
 import { el } from '../element.js';
 import { name } from '../entry.js';
 import { mayRead } from '../permissions.js';
@@ -31,12 +32,12 @@ function withPending({ record }, types, applies) {
   /** @type {Entry[]} */
   const pending = record.unconfirmed.filter((/** @type {Entry} */ each) => types.includes(each.type) && !isEnteredInError(each.resource) && applies(each));
   /** @type {Entry[]} */
-  const committed = types.flatMap((type) => record.of(type)).filter(applies);
-  return [...committed.filter((each) => !pending.some((newer) => isSameEntry(each, newer))), ...pending];
+  const committed = types.flatMap((type) => (type === 'AllergyIntolerance' ? record.reconciled.lines('allergies') : record.of(type))).filter(applies);
+  return [...committed.filter((each) => currentEntries(each).length > 1 || !pending.some((newer) => isSameEntry(each, newer))), ...pending];
 }
 
 /**
- * Keeps the first entry for each key. Several organizations often record the same allergy.
+ * Keeps the first entry for each key.
  *
  * @type {(entries: Entry[], key: (entry: Entry) => string) => Entry[]}
  */
@@ -56,8 +57,8 @@ function warningItem(entry, view) {
  * @type {(view: View, hasAllergies: boolean) => HTMLElement | false}
  */
 function allergyStatus({ record }, hasAllergies) {
-  const readings = record.of('AllergyIntolerance').map((/** @type {Entry} */ each) => record.read(each));
-  const statements = distinct(readings.filter((/** @type {{group: string}} */ each) => each.group === 'absent')
+  const readings = record.reconciled.lines('allergies').map((/** @type {Entry} */ each) => record.read(each));
+  const statements = distinct(readings.filter((each) => each.group === 'absent')
     .map((/** @type {import('../reading/reading.js').Reading} */ each) => join(': ', [each.title, summarize(each)]))).join('; ');
   if (hasAllergies) return Boolean(statements) && el('p', { class: 'neutral' }, labels.otherStatements(statements));
   if (mayLackEntries(record, 'AllergyIntolerance')) return el('p', { class: 'notice warning' }, join(' ', [words.allergiesUnknown, statements && labels.otherStatements(statements)]));

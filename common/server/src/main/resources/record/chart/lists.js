@@ -61,7 +61,7 @@ const folded = (view, title, entries, maxOpen = 3) => entries.length > 0
 
 /** @type {(view: View, showsPast?: boolean) => HTMLElement} */
 export function medicationsPart(view, showsPast = true) {
-  const all = view.record.of(...MEDICATION_TYPES);
+  const all = view.record.reconciled.lines('medications');
   const uncertain = inGroups(view, all, 'uncertain');
   return partWithAction(labels.currentMedications, addButton(view, 'medication'),
     entryList(view, [...inGroups(view, all, 'current'), ...inGroups(view, all, 'absent')], labels.noMedications, MAX_CURRENT),
@@ -72,22 +72,22 @@ export function medicationsPart(view, showsPast = true) {
 /** @param {View} view */
 export const medicationsTab = (view) => [
   medicationsPart(view, false),
-  optionalPart(view, labels.pastMedications, inGroups(view, view.record.of(...MEDICATION_TYPES), 'past')),
+  optionalPart(view, labels.pastMedications, inGroups(view, view.record.reconciled.lines('medications'), 'past')),
   optionalPart(view, labels.administrations, view.record.of('MedicationAdministration', 'MedicationDispense')),
 ];
 
-/** @type {(view: View, type: string, texts: {title: string, empty: string, past: string}, action: HTMLElement | null) => HTMLElement} */
-function currentAndPast(view, type, { title, empty, past }, action) {
-  const all = view.record.of(type);
+/** @type {(view: View, name: 'allergies' | 'problems', texts: {title: string, empty: string, past: string}, action: HTMLElement | null) => HTMLElement} */
+function currentAndPast(view, name, { title, empty, past }, action) {
+  const all = view.record.reconciled.lines(name);
   return partWithAction(title, action, entryList(view, [...inGroups(view, all, 'current'), ...inGroups(view, all, 'absent')], empty, MAX_CURRENT),
     folded(view, past, inGroups(view, all, 'past')));
 }
 
 /** @param {View} view */
-export const problemsPart = (view) => currentAndPast(view, 'Condition', { title: words.problems, empty: labels.noProblems, past: labels.pastProblems }, addButton(view, 'problem'));
+export const problemsPart = (view) => currentAndPast(view, 'problems', { title: words.problems, empty: labels.noProblems, past: labels.pastProblems }, addButton(view, 'problem'));
 
 /** @param {View} view */
-export const allergiesPart = (view) => currentAndPast(view, 'AllergyIntolerance', { title: labels.allergies, empty: labels.noAllergies, past: labels.pastProblems }, addButton(view, 'allergy'));
+export const allergiesPart = (view) => currentAndPast(view, 'allergies', { title: labels.allergies, empty: labels.noAllergies, past: labels.pastProblems }, addButton(view, 'allergy'));
 
 /**
  * Returns the resource types that no tab lists.

@@ -47,8 +47,9 @@ function rangeOf(results, patient) {
  *
  * @type {(series: import('./results.js').Series, patient: Json) => Plot[]}
  */
-export function plotsOf({ entries }, patient) {
-  const dated = entries.map(({ resource }) => ({ resource, at: startOf(clinicalDate(resource)) })).filter(({ at }) => !Number.isNaN(at));
+export function plotsOf({ entries, corrected }, patient) {
+  const replaced = new Set(corrected);
+  const dated = entries.filter((each) => !replaced.has(each)).map(({ resource }) => ({ resource, at: startOf(clinicalDate(resource)) })).filter(({ at }) => !Number.isNaN(at));
   const values = dated.filter(({ resource }) => resource.status !== 'cancelled').flatMap(({ resource, at }) => [resource, ...many(resource.component)].filter(exactQuantity)
     .map((result) => ({ resource, result, at, label: result === resource ? '' : formatConcept(result.code) })));
   /** @type {Map<string, typeof values>} */

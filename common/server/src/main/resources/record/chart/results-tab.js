@@ -1,5 +1,6 @@
 // The results tab: the trend of one test, the latest result of every test, and the reports.
 
+import { currentEntries, sourceNames } from '../attribution.js';
 import { el } from '../element.js';
 import { name, notes } from '../entry.js';
 import { button, later, part, table } from '../parts.js';
@@ -7,7 +8,7 @@ import { mayRead } from '../permissions.js';
 import { join } from '../reading/json.js';
 import { formatReferenceRanges, formatResultTime } from '../reading/observation.js';
 import { optionalPart } from './lists.js';
-import { resultParts, resultSeries, resultValue } from './results.js';
+import { resultParts, resultValue } from './results.js';
 import { plotsOf } from './plots.js';
 import { labels } from './words.js';
 
@@ -36,7 +37,7 @@ function history(series, view) {
     name(each, view, formatResultTime(each.resource) || labels.undated),
     [resultValue(each, view), notes(each, view)],
     formatReferenceRanges(each.resource),
-    view.consortium.name(each.author),
+    sourceNames(currentEntries(each), view),
   ];
   return [
     plots.length > 0 && later(() => import('./trend-chart.js'), (/** @type {typeof import('./trend-chart.js')} */ { trendCharts }) => trendCharts(title, plots, view.signal)),
@@ -76,7 +77,7 @@ function trendPart(all, view) {
 
 /** @param {View} view */
 export function resultsTab(view) {
-  const repeated = resultSeries(view.record).filter((each) => each.entries.length > 1);
+  const repeated = view.record.reconciled.series().filter((each) => each.entries.length > 1);
   const trend = repeated.length > 0 ? trendPart(repeated, view) : undefined;
   const historyButton = (/** @type {Series} */ series) => {
     const text = labels.showHistory(series.entries.length);

@@ -1,5 +1,6 @@
 // The tables of latest results. A critical result is marked in words, never by color alone.
 
+import { currentEntries, sourceNames } from '../attribution.js';
 import { addButton } from '../editing/actions.js';
 import { el } from '../element.js';
 import { name, notes } from '../entry.js';
@@ -7,30 +8,19 @@ import { table } from '../parts.js';
 import { haveSameUnit } from '../reading/datatypes.js';
 import { join } from '../reading/json.js';
 import { categoryOf, formatReferenceRanges, formatResult, formatResultTime, interpretResult } from '../reading/observation.js';
-import { groupResults } from '../reading/series.js';
 import { clinicalDate, formatDate } from '../reading/time.js';
 import { emptyText, partWithAction } from './lists.js';
 import { labels } from './words.js';
 
 /** @typedef {import('../view.js').Entry} Entry */
 /** @typedef {import('../view.js').View} View */
-/** @typedef {import('../reading/series.js').Series<Entry>} Series */
+/** @typedef {import('../reconcile/reconciler.js').Series} Series */
 /** @typedef {keyof typeof labels.categories} Category */
 
 const MAX_EARLIER_VALUES = 4;
 
 /** The answers to a questionnaire can be very long. The entry's details have all of the text. */
 const MAX_VALUE_LENGTH = 200;
-
-/** @type {WeakMap<object, Series[]>} */
-const seriesByRecord = new WeakMap();
-
-/** @type {(record: import('../record.js').Record) => Series[]} */
-export function resultSeries(record) {
-  const series = seriesByRecord.get(record) ?? groupResults(record.of('Observation'), record.subject);
-  seriesByRecord.set(record, series);
-  return series;
-}
 
 /**
  * Returns a value with its interpretation. A long value is folded, and says so.
@@ -50,8 +40,9 @@ export function resultValue({ resource }, { record }) {
  * @param {View} view
  */
 export function criticalResults(view) {
-  const critical = resultSeries(view.record).filter(({ severity }) => severity === 'critical');
-  return critical.length > 0 && el('div', { class: 'alarm warning critical-results' }, el('h2', {}, labels.criticalResults), el('ul', {}, critical.map(({ latest }) => el('li', {},
+  const critical = view.record.reconciled.series().filter(({ severity }) => severity === 'critical')
+    .flatMap(({ latest, concurrent }) => [latest, ...concurrent]).filter((each) => view.record.read(each).severity === 'critical');
+  return critical.length > 0 && el('div', { class: 'alarm warning critical-results' }, el('h2', {}, labels.criticalResults), el('ul', {}, critical.map((latest) => el('li', {},
     name(latest, view), `: ${join(', ', [formatResult(latest.resource), interpretResult(latest.resource, view.record.subject).text, formatResultTime(latest.resource)])}`))));
 }
 
@@ -64,15 +55,26 @@ function earlierValue(entry, latest, { record }) {
   return el('li', { class: severity ?? '' }, el('span', { class: 'value' }, formatResult(entry.resource)), ` (${remarks})`);
 }
 
+/**
+ * Returns a result that may be as recent as the latest one.
+ *
+ * @type {(entry: Entry, view: View) => HTMLElement}
+ */
+const concurrentValue = (entry, view) => el('div', { class: 'concurrent' }, resultValue(entry, view), name(entry, view, formatResultTime(entry.resource) || labels.undated), notes(entry, view));
+
 /** @type {(series: Series, view: View, historyButton?: (series: Series) => HTMLElement) => unknown[]} */
 function row(series, view, historyButton) {
-  const { entries, latest } = series;
-  const newer = entries[0] !== latest && view.record.read(entries[0]);
-  const earlier = entries.filter((each) => each !== latest && each !== entries[0]);
+  const { entries, latest, corrected } = series;
+  const concurrent = series.concurrent.filter((each, index) => index < MAX_EARLIER_VALUES || view.record.read(each).severity === 'critical');
+  const isLatest = new Set([latest, ...concurrent]);
+  const newer = !isLatest.has(entries[0]) && !corrected.includes(entries[0]) && view.record.read(entries[0]);
+  const earlier = entries.slice(newer ? 1 : 0).filter((each) => !isLatest.has(each));
   const shown = earlier.slice(0, MAX_EARLIER_VALUES).filter((each) => formatResult(each.resource).length <= MAX_VALUE_LENGTH / 2);
+  const copies = currentEntries(latest);
   return [
-    [name(latest, view), entries.length > 1 && historyButton?.(series)],
+    [name(latest, view), copies.length > 1 && el('small', {}, sourceNames(copies, view)), entries.length > 1 && historyButton?.(series)],
     [resultValue(latest, view), notes(latest, view),
+      concurrent.length > 0 && [el('small', { class: 'remark' }, labels.alsoLatest), concurrent.map((each) => concurrentValue(each, view))],
       newer && el('small', { class: 'remark' }, labels.otherResult(formatResultTime(entries[0].resource), join(', ', [...newer.labels, formatResult(entries[0].resource)])))],
     formatResultTime(latest.resource) || labels.undated,
     formatReferenceRanges(latest.resource),
@@ -91,7 +93,7 @@ function row(series, view, historyButton) {
 export function resultParts(view, { pageSize, action, historyButton }) {
   const headings = [labels.test, labels.latest, labels.date, labels.referenceRange, labels.earlierValues];
   return /** @type {Category[]} */ (Object.keys(labels.categories)).map((category) => {
-    const all = resultSeries(view.record).filter((each) => categoryOf(each.latest.resource) === category);
+    const all = view.record.reconciled.series().filter((each) => categoryOf(each.latest.resource) === category);
     const isVital = category === 'vital-signs';
     const abnormal = all.filter((each) => each.severity).length;
     if (category === 'other' && all.length === 0) return false;

@@ -25,7 +25,7 @@ export function summaryTab(view) {
     may('Observation') && resultParts(view, { pageSize: RESULTS_PAGE_SIZE, action: () => tabLink(labels.allResults, 'results') }),
     optionalPart(view, labels.reports, record.of('DiagnosticReport'), PAGE_SIZE),
     el('div', { class: 'columns even' },
-      optionalPart(view, labels.procedures, record.of('Procedure'), PAGE_SIZE), optionalPart(view, words.vaccinations, record.of('Immunization'), PAGE_SIZE)),
+      optionalPart(view, labels.procedures, record.of('Procedure'), PAGE_SIZE), optionalPart(view, words.vaccinations, record.reconciled.lines('immunizations'), PAGE_SIZE)),
     waitingPart(view),
     onScreen(otherEntriesPart(view)),
   ];

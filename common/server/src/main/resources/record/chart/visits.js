@@ -32,6 +32,17 @@ function upcoming(record) {
 }
 
 /**
+ * Replaces the entries that belong to a reconciled line with that line.
+ *
+ * @type {(entries: Entry[], record: PatientRecord) => Entry[]}
+ */
+function withoutRepeats(entries, record) {
+  const lines = new Map(/** @type {const} */ (['allergies', 'problems', 'medications', 'immunizations']).flatMap((name) => record.reconciled.lines(name))
+    .flatMap((each) => (each.line?.members ?? []).map(({ entry }) => [entry, each])));
+  return [...new Set(entries.map((each) => lines.get(each) ?? each))];
+}
+
+/**
  * Returns the last and the next visit, and the entries that are new since the visit before the last one.
  *
  * @type {(record: PatientRecord) => {last?: Entry, next?: Entry, since?: string, entries: Entry[]}}
@@ -42,7 +53,7 @@ export function recentActivity(record) {
   const since = earlier.map(({ resource }) => resource.period?.end ?? clinicalDate(resource)).find((date) => endOf(date) <= dayOfLast);
   const threshold = since ? endOf(since) : -Infinity;
   const isNew = (/** @type {Entry} */ { resource }) => clinicalInstant(resource) >= threshold || startOf(resource.recordedDate ?? resource.dateAsserted) >= threshold;
-  return { last, next: isDeceased(record.subject) ? undefined : upcoming(record)[0], since, entries: record.of(...NEWS_TYPES).filter(isNew) };
+  return { last, next: isDeceased(record.subject) ? undefined : upcoming(record)[0], since, entries: withoutRepeats(record.of(...NEWS_TYPES).filter(isNew), record) };
 }
 
 /** @param {View} view */

@@ -2,6 +2,7 @@
 
 import { button, dialog, failure } from '../parts.js';
 import { isResolvable, isStoppable } from '../reading/status.js';
+import { terms } from '../reconcile/words.js';
 import { mayWrite, writeTarget } from './target.js';
 import { words } from './words.js';
 
@@ -48,13 +49,28 @@ export function addButton(view, kind) {
 }
 
 /**
- * Returns the buttons that stop a medication or resolve a problem. The entry may be another organization's.
+ * Returns a button that lists one entry of a line on its own, or null if this user cannot record the decision.
+ *
+ * @type {(entry: Entry, view: View) => HTMLElement | null}
+ */
+export function separateButton(entry, view) {
+  const target = writeTarget(view);
+  return target ? formButton(terms.separate, (forms) => forms.openSeparateForm(entry, view, target), { 'aria-label': `${terms.separate}: ${view.record.title(entry)}` }) : null;
+}
+
+/**
+ * Returns the buttons that settle a conflict, stop a medication or resolve a problem. The entry may be another organization's.
  *
  * @param {Entry} entry
  * @param {View} view
  * @returns {HTMLElement[]}
  */
 export function entryActions(entry, view) {
+  const { line } = entry;
+  if (line && line.conflicts.length > 0) {
+    const target = writeTarget(view);
+    return target ? [formButton(terms.settle, (forms) => forms.openSettleForm(line, view, target), { 'aria-label': `${terms.settle}: ${line.reading.title}` })] : [];
+  }
   const action = actionFor(entry, view);
   if (!action || !mayWrite(view, entry.card)) return [];
   /** @type {Entry[]} */

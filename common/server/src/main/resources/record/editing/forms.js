@@ -1,10 +1,11 @@
-// The forms with which clinicians add entries, stop a medication and resolve a problem.
+// The forms with which clinicians add entries, stop a medication, resolve a problem and decide on a reconciled line.
 
 import { changeDialog, newVersion, submission } from '../change.js';
 import { el } from '../element.js';
 import { distinct } from '../reading/json.js';
 import { summarize } from '../reading/reading.js';
 import { isEnteredInError } from '../reading/status.js';
+import { separateForm, settleForm } from './decisions.js';
 import { checkbox, decimal, input, row, select, textArea } from './fields.js';
 import * as fhir from './resources.js';
 import { fileSubmission, MAX_FILE_BYTES, noteAttachment } from './upload.js';
@@ -158,7 +159,7 @@ const patientLine = ({ record }) => record.patient && el('p', { class: 'form-pat
  */
 function allergyLine({ record }) {
   /** @type {Entry[]} */
-  const entries = [...record.of('AllergyIntolerance'), ...record.unconfirmed];
+  const entries = [...record.reconciled.lines('allergies'), ...record.unconfirmed];
   const current = entries.filter((entry) => entry.type === 'AllergyIntolerance' && !isEnteredInError(entry.resource) && record.read(entry).group === 'current');
   return current.length > 0 && el('p', { class: 'alarm' }, `${words.allergies}: ${distinct(current.map((entry) => record.title(entry))).join(', ')}`);
 }
@@ -204,3 +205,22 @@ export function openStatusForm(action, entry, view) {
     prepare: (values) => newVersion(view, entry, reason, (/** @type {any} */ resource) => update(resource, values)),
   });
 }
+
+/** @type {(form: import('./decisions.js').DecisionForm, view: View, patient: Entry) => void} */
+function openDecisionForm({ title, fields, build }, view, patient) {
+  changeDialog(view, {
+    title,
+    submit: title,
+    fields: [patientLine(view), fields, input('reason')],
+    prepare: (values) => {
+      const decision = fhir.decision(build(values), values, { patient: { reference: `Patient/${patient.id}` }, user: currentUser(view), now: new Date() });
+      return submission(view, patient.card, [{ ...decision, id: crypto.randomUUID() }], 'entries reconciled');
+    },
+  });
+}
+
+/** @type {(line: import('../reconcile/line.js').Line, view: View, patient: Entry) => void} */
+export const openSettleForm = (line, view, patient) => openDecisionForm(settleForm(line, view), view, patient);
+
+/** @type {(entry: Entry, view: View, patient: Entry) => void} */
+export const openSeparateForm = (entry, view, patient) => openDecisionForm(separateForm(entry, view), view, patient);

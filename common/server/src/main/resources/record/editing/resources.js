@@ -221,3 +221,12 @@ export const resolved = (condition, { abatement }) => ({
   clinicalStatus: concept(`${HL7}/condition-clinical`, 'resolved'),
   ...abatement && { abatementDateTime: abatement },
 });
+
+/**
+ * Returns a clinician's decision on a reconciled line.
+ *
+ * @type {(elements: Record<string, unknown>, values: Values, context: Context) => any}
+ */
+export const decision = (elements, { reason }, { patient, user, now }) => resource('DetectedIssue', {
+  status: 'final', ...elements, patient, identifiedDateTime: localDateTime(now), author: user, detail: reason,
+});

@@ -4,8 +4,9 @@ import { formatConcept, formatConcepts, formatPeriod, realCodings } from './data
 import { courseLength, durationMillis, formatDosages } from './dosage.js';
 import { extension, many, textOf } from './json.js';
 import { isDeceased } from './patient.js';
+import { isDateAfter } from './recorded-time.js';
 import { absenceStatement, isReported, isTentative, modifiers } from './status.js';
-import { DAY_MILLIS, endOf, formatDate, hasEnded, isAfter, startOf, startsLater } from './time.js';
+import { DAY_MILLIS, endOf, formatDate, hasEnded, startOf, startsLater } from './time.js';
 import { referenceTitle, resolve } from './title.js';
 import { isDoubted } from './uncertainty.js';
 import { terms } from './words.js';
@@ -40,14 +41,14 @@ const ADHERENCE = `${R5}MedicationStatement.adherence`;
 const anyExtension = (resource, urls) => many(resource.extension).find((each) => urls.includes(each.url));
 
 /** @type {(resource: Json) => Json} */
-const periodOfUse = (resource) => resource.effectivePeriod ?? anyExtension(resource, PERIODS_OF_USE)?.valuePeriod;
+export const periodOfUse = (resource) => resource.effectivePeriod ?? anyExtension(resource, PERIODS_OF_USE)?.valuePeriod;
 
 /**
  * Returns the recorded adherence if it says that the patient does not take the medication.
  *
  * @type {(resource: Json) => string}
  */
-function nonadherence(resource) {
+export function nonadherence(resource) {
   const adherence = extension(extension(resource, ADHERENCE), 'code')?.valueCodeableConcept;
   return realCodings(adherence).some((coding) => /^(not-taking|on-hold|stopped)/.test(textOf(coding.code))) ? formatConcept(adherence) : '';
 }
@@ -88,7 +89,7 @@ function classifyByEnd(resource, now) {
   const running = periods.find((each) => startOf(each?.end) > now);
   const lastEnd = periods.reduce((last, each) => (endOf(each?.end) > last ? endOf(each.end) : last), -Infinity);
   const reason = (running && terms.endsLater(formatDate(running.end)))
-    || (!isCompleted && periods.some((each) => isAfter(each?.start, each?.end)) && terms.endsBeforeStart)
+    || (!isCompleted && periods.some((each) => isDateAfter(each?.start, each?.end)) && terms.endsBeforeStart)
     || listedAfter(resource, lastEnd);
   if (reason) return { group: 'uncertain', label: terms.uncertain(reason) };
   return isDoubted(resource) && !(isCompleted && isOver) ? { group: 'uncertain' } : { group: 'past', label: terms.ended };

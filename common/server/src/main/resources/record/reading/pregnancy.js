@@ -2,8 +2,9 @@
 
 import { codesIn, formatConcept, LOINC, SNOMED, systemOf } from './datatypes.js';
 import { many, textOf } from './json.js';
+import { isDateAfter } from './recorded-time.js';
 import { abatementDate, resolution } from './resolution.js';
-import { clinicalDate, DAY_MILLIS, endOf, hasEnded, isAfter, startOf } from './time.js';
+import { clinicalDate, DAY_MILLIS, endOf, hasEnded, startOf } from './time.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -91,5 +92,5 @@ function endDate(resource, now) {
 export function currentPregnancyTest(resources, now) {
   const [lastEnd] = resources.map((each) => endDate(each, now)).filter((date) => date && startOf(date) <= now).sort((one, other) => startOf(other) - startOf(one));
   return (resource) => statedStatus(resource) === true && !isTooOld(resource, now) && !hasOwnEnd(resource, now)
-    && ![clinicalDate(resource), resource.recordedDate ?? clinicalDate(resource)].every((date) => isAfter(lastEnd, date));
+    && ![clinicalDate(resource), resource.recordedDate ?? clinicalDate(resource)].every((date) => isDateAfter(lastEnd, date));
 }

@@ -2,8 +2,9 @@
 
 import { codesIn, formatConcept, formatValue, HL7, isStated } from './datatypes.js';
 import { choice, many, textOf } from './json.js';
+import { isDateAfter } from './recorded-time.js';
 import { clinicalStatus, isInactive, verificationStatus } from './status.js';
-import { formatDate, isAfter, startOf } from './time.js';
+import { formatDate, startOf } from './time.js';
 import { isDoubted } from './uncertainty.js';
 import { terms } from './words.js';
 
@@ -62,7 +63,7 @@ function contradiction(resource, now) {
   }
   const end = abatementDate(resource);
   return (isAlsoActive(resource) && terms.activeWithEnd) || (startOf(end) > now && terms.endsLater(formatDate(end)))
-    || (isAfter(resource.onsetDateTime ?? resource.onsetPeriod?.start, end) && terms.endsBeforeStart);
+    || (isDateAfter(resource.onsetDateTime ?? resource.onsetPeriod?.start, end) && terms.endsBeforeStart);
 }
 
 /**

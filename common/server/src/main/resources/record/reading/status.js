@@ -64,6 +64,13 @@ const germanMarkers = (resource, url) => many(resource.code?.coding).filter((cod
   return [textOf(marker?.valueCoding?.code ?? many(marker?.valueCodeableConcept?.coding)[0]?.code ?? marker?.valueCode), ...suffixes];
 });
 
+/**
+ * Returns the sides of the body that qualify an ICD-10-GM or OPS code.
+ *
+ * @type {(resource: Json) => string[]}
+ */
+export const sides = (resource) => distinct(germanMarkers(resource, GERMAN_LATERALITY).map((letter) => lookup(terms.sides, letter)));
+
 /** @type {(resource: Json) => boolean} */
 const isStatusPost = (resource) => germanMarkers(resource, GERMAN_CERTAINTY).includes('Z');
 
@@ -169,6 +176,6 @@ export const qualifiers = (resource) => distinct([
   formatStatus(germanCertainty(resource)),
   isStatusPost(resource) && terms.statusPost,
   formatStatus(clinicalStatus(resource), resource.clinicalStatus),
-  ...germanMarkers(resource, GERMAN_LATERALITY).map((letter) => lookup(terms.sides, letter)),
+  ...sides(resource),
   resource.isSubpotent === true && terms.subpotent,
 ]);

@@ -52,13 +52,6 @@ export const hasEnded = (period, now) => endOf(period?.end) <= now;
 export const startsLater = (period, now) => startOf(period?.start) > now;
 
 /**
- * Returns whether all of one FHIR date lies after all of another.
- *
- * @type {(date: Json, other: Json) => boolean}
- */
-export const isAfter = (date, other) => startOf(date) >= endOf(other) && startOf(date) > startOf(other);
-
-/**
  * Formats the day on which something was recorded, whatever the reader's time zone. A year or a month keeps its precision.
  *
  * @param {Json} text

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Handover;
@@ -19,11 +20,13 @@ import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.rules.ChartScenario;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +37,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what {@code Patient/$summary} selects for different callers. */
 class PatientSummaryTest {
@@ -128,6 +133,36 @@ class PatientSummaryTest {
                 .containsOnlyOnce("Penicillin")
                 .containsPattern("(?i)Penicillin.*hospital.a, hospital.b.*No known allergies");
         assertThat(summary.at("/entry/0/resource/section/1/entry")).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void addingAnEntryHidesNoFactWithoutEvidence(long seed) {
+        ChartScenario scenario = new ChartScenario(seed);
+        List<String> visible = new ArrayList<>();
+        for (ChartScenario.Step step : scenario.steps()) {
+            ObjectNode resource = step.resource().deepCopy();
+            String type = resource.remove("resourceType").asText();
+            String id = resource.remove("id").asText();
+            String json = resource.toString();
+            write(step.author(), type, id, json.substring(1, json.length() - 1));
+            visible.add(get(staff(B), SUMMARY).at("/entry/0/resource/section").toString());
+        }
+        scenario.verify(visible);
+    }
+
+    @Test
+    void aConflictNamesBothStatementsAndResultsOfUnknownOrderAreBothListed() {
+        write(A, "MedicationRequest", "m1", WARFARIN);
+        write(B, "MedicationRequest", "m2", WARFARIN.replace("active", "stopped"));
+        write(A, "Observation", "o1", potassium("2026-03-01T10:00:00+01:00", "4.1"));
+        write(B, "Observation", "o2", potassium("2026-03-01", "6.9"));
+
+        JsonNode summary = get(staff(B), SUMMARY);
+
+        assertThat(narrative(summary, 2)).containsPattern("(?i)conflict.*hospital.b: Warfarin · stopped");
+        assertThat(narrative(summary, 3)).contains("4.1 ", "6.9 ");
+        assertSelfContained(summary);
     }
 
     @Test

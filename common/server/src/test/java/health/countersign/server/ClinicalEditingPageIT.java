@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -308,6 +309,42 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
         assertThat(page.evaluate("window.ran")).isNull();
         assertThat(requests).doesNotContain(probe);
         checkPage();
+    }
+
+    @Test
+    void settlesAConflictAndSeparatesAWrongMerge() throws IOException {
+        write(HOST, order());
+        write(CLINIC, order().put("id", "stopped").put("status", "stopped"));
+        write(CLINIC, order().put("id", "other"));
+        openTab("medications");
+        Locator lines = page.locator("section > ul > li");
+        assertThat(lines).hasCount(1);
+        assertThat(lines).containsText("conflict: entries disagree");
+        checkPage();
+
+        click("Settle conflict: Warfarin");
+        dialog().getByLabel("stopped").check();
+        field("reason").fill("Bleeding");
+        submit();
+        assertThat(page.getByRole(AriaRole.REGION, new Page.GetByRoleOptions().setName("Past medications")))
+                .containsText(Pattern.compile("conflict settled by a clinician.*Bleeding"));
+        until(() -> summaryAt(HOSPITAL_B), text -> text.contains("Composition") && !text.contains("Warfarin"));
+
+        page.getByText("All 3 entries").click();
+        button("List separately: Warfarin").last().click();
+        submit();
+        assertThat(lines).hasCount(2);
+        assertThat(lines.first()).containsText("separated by a clinician");
+        assertThat(cardText()).doesNotContain("reference-unresolved", "reference-form-unknown");
+    }
+
+    private void write(String author, JsonObject resource) {
+        until(() -> get(author, "/v1/cards/" + card).statusCode() == 200);
+        committed(HOST, submit(author, changes(card), resource));
+    }
+
+    private String summaryAt(String organization) {
+        return get(organization, "/fhir/Patient/" + patient + "/$summary").bodyAsString();
     }
 
     private JsonObject entryOf(String template) {

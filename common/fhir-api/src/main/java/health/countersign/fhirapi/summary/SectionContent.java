@@ -15,7 +15,7 @@ record SectionContent(SummarySection section, List<Line> lines, List<String> not
      * One line of the narrative.
      *
      * @param entries the entries that the line describes. Entries that read the same share a line.
-     * @param authors the names of the organizations that wrote these entries
+     * @param authors the names of the sources of these entries
      */
     record Line(String text, List<CurrentResourceVersion> entries, List<String> authors) {}
 

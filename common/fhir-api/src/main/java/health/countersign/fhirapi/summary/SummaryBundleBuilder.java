@@ -60,7 +60,8 @@ final class SummaryBundleBuilder {
         CurrentResourceVersion patient = mostComplete(patients);
         ReadingContext context =
                 ReadingContext.of(Clock.fixed(now, ZoneOffset.UTC)).withPatient(subject(patient, patients));
-        List<SectionContent> sections = new SummarySectionSelector(record, this::isAllowed, context).select();
+        List<SectionContent> sections =
+                new SummarySectionSelector(record, this::isAllowed, context, isOnePerson(warnings)).select();
         SummaryEntrySet entries = new SummaryEntrySet(record, patient, this::isAllowed);
         sections.forEach(section -> section.entries().forEach(entries::add));
         List<RenderedResource> signed = entries.render();
@@ -95,11 +96,13 @@ final class SummaryBundleBuilder {
      * people, so only the requested card applies then.
      */
     private List<CurrentResourceVersion> patients(List<SearchWarning> warnings) {
-        boolean isOnePerson = warnings.stream()
-                .noneMatch(warning -> warning.code().equals(IdentityWarning.LINK_CONTRADICTORY.code()));
         return record.find("Patient").stream()
-                .filter(each -> isOnePerson || each.card().equals(record.requestedCard()))
+                .filter(each -> isOnePerson(warnings) || each.card().equals(record.requestedCard()))
                 .toList();
+    }
+
+    private static boolean isOnePerson(List<SearchWarning> warnings) {
+        return warnings.stream().noneMatch(warning -> warning.code().equals(IdentityWarning.LINK_CONTRADICTORY.code()));
     }
 
     /** Returns the Patient against which the entries are read, with a death from any of the person's cards. */

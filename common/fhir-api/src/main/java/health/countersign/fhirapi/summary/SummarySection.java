@@ -53,7 +53,7 @@ enum SummarySection {
      * appear in the narrative and in the Bundle.
      */
     static boolean allowsAsEntry(String type) {
-        return !type.equals("Device") && !type.equals("ServiceRequest");
+        return !Set.of("Device", "ServiceRequest", "MedicationDispense").contains(type);
     }
 
     /** Returns whether a summary has this section even if it is empty. */

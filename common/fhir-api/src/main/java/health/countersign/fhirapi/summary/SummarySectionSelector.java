@@ -1,16 +1,21 @@
 package health.countersign.fhirapi.summary;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.reading.Alerts;
 import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.Reading;
 import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reading.ResultSeries;
+import health.countersign.fhir.reconcile.Line;
+import health.countersign.fhir.reconcile.Reconciler;
+import health.countersign.fhir.reconcile.RecordEntry;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -25,8 +30,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Selects the entries of each section of a summary. {@link ResourceReader} decides what is current and how it reads, so
- * the summary agrees with {@code countersign card} and the record page.
+ * Selects the entries of each section of a summary. {@link ResourceReader} and {@link Reconciler} decide what is
+ * current and how it reads, so the summary agrees with {@code countersign card} and the record page.
  */
 final class SummarySectionSelector {
     private static final Set<Group> LISTED_GROUPS = EnumSet.of(Group.CURRENT, Group.UNCERTAIN, Group.ABSENT);
@@ -35,18 +40,27 @@ final class SummarySectionSelector {
     private final Predicate<CurrentResourceVersion> isAllowed;
     private final ReadingContext context;
     private final FhirResourceRenderer renderer;
-    private final Map<String, List<Candidate>> byType = new HashMap<>();
+    private final Map<String, List<RecordEntry<CurrentResourceVersion>>> byType = new HashMap<>();
+    private final Map<String, Optional<JsonNode>> targets = new HashMap<>();
+    private final Reconciler<CurrentResourceVersion> reconciler;
+    private final List<Line<CurrentResourceVersion>> latestResults;
 
-    private record Candidate(CurrentResourceVersion entry, JsonNode resource) {}
-
-    private record Selected(CurrentResourceVersion entry, Reading reading) {}
+    /** One fact of a section, with the entries that state it. */
+    private record Selected(Reading reading, String text, List<RecordEntry<CurrentResourceVersion>> entries) {}
 
     SummarySectionSelector(
-            MedicalRecordReader record, Predicate<CurrentResourceVersion> isAllowed, ReadingContext context) {
+            MedicalRecordReader record,
+            Predicate<CurrentResourceVersion> isAllowed,
+            ReadingContext context,
+            boolean isOnePerson) {
         this.record = record;
         this.isAllowed = isAllowed;
         this.context = context;
         this.renderer = new FhirResourceRenderer(record.resources());
+        this.reconciler = new Reconciler<>(this::entriesOf, isOnePerson, context.zone());
+        this.latestResults = reconciler.results().stream()
+                .flatMap(series -> series.latest().stream())
+                .toList();
     }
 
     /** Returns the required sections, and the other sections that have entries. */
@@ -61,67 +75,99 @@ final class SummarySectionSelector {
 
     /** Returns one line for each distinct text, so that equal entries of several organizations share a line. */
     private List<SectionContent.Line> lines(SummarySection section) {
-        Map<String, List<CurrentResourceVersion>> byText = select(section)
+        Map<String, List<RecordEntry<CurrentResourceVersion>>> byText = select(section)
                 .sorted(Comparator.comparing((Selected each) -> each.reading().group())
                         .thenComparing(each -> each.reading().severity()))
                 .collect(Collectors.groupingBy(
-                        each -> text(each.reading()),
+                        Selected::text,
                         LinkedHashMap::new,
-                        Collectors.mapping(Selected::entry, Collectors.toList())));
+                        Collectors.flatMapping(each -> each.entries().stream(), Collectors.toList())));
         return byText.entrySet().stream()
-                .map(line -> new SectionContent.Line(line.getKey(), line.getValue(), authors(line.getValue())))
+                .map(line -> new SectionContent.Line(
+                        line.getKey(),
+                        line.getValue().stream().map(RecordEntry::item).toList(),
+                        line.getValue().stream()
+                                .map(this::sourceName)
+                                .distinct()
+                                .sorted()
+                                .toList()))
                 .toList();
     }
 
     private Stream<Selected> select(SummarySection section) {
-        List<Candidate> all = ClinicalTime.newestFirst(
-                section.sourceTypes().stream()
-                        .flatMap(type -> byType.computeIfAbsent(type, this::load).stream())
-                        .toList(),
-                Candidate::resource,
-                context.zone());
         return switch (section) {
-            case PROBLEMS, ALLERGIES, MEDICATIONS ->
-                all.stream()
-                        .map(this::read)
-                        .filter(each -> LISTED_GROUPS.contains(each.reading().group()));
-            case RESULTS -> latest(all).filter(each -> each.reading().group() != Group.VITAL_SIGNS);
-            case VITAL_SIGNS -> latest(all).filter(each -> each.reading().group() == Group.VITAL_SIGNS);
-            case IMMUNIZATIONS, PROCEDURES -> all.stream().map(this::read);
+            case PROBLEMS -> listed(Reconciler.FactList.PROBLEMS);
+            case ALLERGIES -> listed(Reconciler.FactList.ALLERGIES);
+            case MEDICATIONS -> listed(Reconciler.FactList.MEDICATIONS);
+            case IMMUNIZATIONS ->
+                reconciler.lines(Reconciler.FactList.IMMUNIZATIONS).stream().map(this::describe);
+            case RESULTS, VITAL_SIGNS ->
+                latestResults.stream()
+                        .filter(line -> (line.reading().group() == Group.VITAL_SIGNS)
+                                == (section == SummarySection.VITAL_SIGNS))
+                        .map(this::describe);
+            case PROCEDURES -> unreconciled(section, resource -> true);
             // A Device without a patient is equipment, such as a laboratory's analyzer.
-            case DEVICES ->
-                all.stream()
-                        .filter(each -> each.resource().has("patient")
-                                || each.resource().has("subject"))
-                        .map(this::read);
-            case ALERTS, ADVANCE_DIRECTIVES ->
-                all.stream()
-                        .filter(each -> Alerts.isAlert(each.resource(), context))
-                        .map(this::read);
+            case DEVICES -> unreconciled(section, resource -> resource.has("patient") || resource.has("subject"));
+            case ALERTS, ADVANCE_DIRECTIVES -> unreconciled(section, resource -> Alerts.isAlert(resource, context));
         };
     }
 
-    private List<Candidate> load(String type) {
-        return record.find(type).stream()
-                .filter(isAllowed)
-                .map(entry -> new Candidate(entry, record.resources().tree(entry)))
-                .filter(each -> !ResourceReader.isEnteredInError(each.resource()))
+    private Stream<Selected> listed(Reconciler.FactList list) {
+        return reconciler.lines(list).stream()
+                .filter(line -> LISTED_GROUPS.contains(line.reading().group()))
+                .map(this::describe);
+    }
+
+    private Selected describe(Line<CurrentResourceVersion> line) {
+        String variants = line.variants().stream()
+                .map(member -> " [" + sourceName(member.entry()) + ": " + text(member.reading()) + "]")
+                .collect(Collectors.joining());
+        return new Selected(
+                line.reading(),
+                text(line.reading()) + variants,
+                line.current().stream().map(Line.Member::entry).toList());
+    }
+
+    private Stream<Selected> unreconciled(SummarySection section, Predicate<JsonNode> belongs) {
+        List<RecordEntry<CurrentResourceVersion>> all = section.sourceTypes().stream()
+                .flatMap(type -> entriesOf(type).stream())
+                .filter(entry -> !ResourceReader.isEnteredInError(entry.resource()) && belongs.test(entry.resource()))
                 .toList();
+        return ClinicalTime.newestFirst(all, RecordEntry::resource, context.zone()).stream()
+                .map(entry -> {
+                    Reading reading = ResourceReader.read(entry.resource(), entry.context());
+                    return new Selected(reading, text(reading), List.of(entry));
+                });
     }
 
-    private Stream<Selected> latest(List<Candidate> results) {
-        return ResultSeries.group(results, Candidate::resource, context).stream()
-                .map(series -> read(series.latest()));
-    }
-
-    /** Reads an entry. A reference resolves only to an allowed entry, because the narrative shows the target's name. */
-    private Selected read(Candidate candidate) {
-        ReadingContext onCard = context.withResolver(
-                reference -> renderer.links(candidate.entry().card())
-                        .find(reference.path("reference").asText())
+    private List<RecordEntry<CurrentResourceVersion>> entriesOf(String type) {
+        return byType.computeIfAbsent(
+                type,
+                any -> record.find(type).stream()
                         .filter(isAllowed)
-                        .map(record.resources()::tree));
-        return new Selected(candidate.entry(), ResourceReader.read(candidate.resource(), onCard));
+                        .map(this::toRecordEntry)
+                        .toList());
+    }
+
+    private RecordEntry<CurrentResourceVersion> toRecordEntry(CurrentResourceVersion entry) {
+        ResourceRepository.Content content = record.resources().content(entry);
+        ReadingContext onCard = context.withResolver(
+                reference -> resolve(entry.card(), reference.path("reference").asText()));
+        return new RecordEntry<>(
+                entry,
+                entry.card().toString(),
+                content.change().hex(),
+                content.author().value(),
+                content.tree(),
+                onCard);
+    }
+
+    /** A reference resolves only to an allowed entry, because the narrative shows the target's name. */
+    private Optional<JsonNode> resolve(CardId card, String reference) {
+        return targets.computeIfAbsent(
+                card + " " + reference,
+                any -> renderer.links(card).find(reference).filter(isAllowed).map(record.resources()::tree));
     }
 
     private static String text(Reading reading) {
@@ -130,12 +176,8 @@ final class SummarySectionSelector {
                 .collect(Collectors.joining(" · "));
     }
 
-    private List<String> authors(List<CurrentResourceVersion> entries) {
-        return entries.stream()
-                .map(entry -> record.nameOf(record.resources().content(entry).author()))
-                .distinct()
-                .sorted()
-                .toList();
+    private String sourceName(RecordEntry<CurrentResourceVersion> entry) {
+        return reconciler.sourceOf(entry).describe(record.nameOf(new OrganizationId(entry.author())));
     }
 
     private List<String> notes(SummarySection section) {

@@ -112,7 +112,8 @@ public final class FhirJson {
         return elements.findFirst().orElse(MissingNode.getInstance());
     }
 
-    static JsonNode extension(JsonNode holder, String url) {
+    /** Returns the first extension with a URL, or a missing node. */
+    public static JsonNode extension(JsonNode holder, String url) {
         return first(many(holder, "extension").stream()
                 .filter(each -> text(each, "url").equals(url)));
     }

@@ -52,7 +52,7 @@ public record ReadingContext(
 
     /** Returns whether all of one FHIR date lies after all of another. */
     boolean isAfter(String date, String other) {
-        return daysSinceStart(date) <= daysSinceEnd(other) && daysSinceStart(date) < daysSinceStart(other);
+        return RecordedTime.of(date, zone).isAfter(RecordedTime.of(other, zone));
     }
 
     /** Returns the days since the first instant of a FHIR date, or NaN if it is not a date. */

@@ -65,6 +65,16 @@ public final class ResourceReader {
                 .contains("entered-in-error");
     }
 
+    /** Returns whether a request is only a proposal, a plan or an option, and so authorizes nothing. */
+    public static boolean isTentative(JsonNode request) {
+        return StatusReader.isTentative(request);
+    }
+
+    /** Names the target of a reference in a resource. Returns an empty string if it has no name or is not found. */
+    public static String referenceTitle(JsonNode reference, JsonNode resource, ReadingContext context) {
+        return TitleReader.referenceTitle(reference, resource, context);
+    }
+
     /** Returns the name of a resource's type as clinicians know it, such as "Visit" for an Encounter. */
     public static String typeName(JsonNode resource) {
         return TitleReader.typeName(resource);

@@ -82,6 +82,11 @@ final class StatusReader {
                 germanMarkers(resource, GERMAN_CERTAINTY), letter -> GERMAN_CERTAINTIES.getOrDefault(letter, "")));
     }
 
+    /** Returns the sides of the body that qualify an ICD-10-GM or OPS code. */
+    static List<String> sides(JsonNode resource) {
+        return texts(germanMarkers(resource, GERMAN_LATERALITY), Terms.SIDES::find);
+    }
+
     private static boolean isStatusPost(JsonNode resource) {
         return germanMarkers(resource, GERMAN_CERTAINTY).contains("Z");
     }
@@ -173,7 +178,7 @@ final class StatusReader {
         labels.add(formatStatus(germanCertainty(resource), ""));
         labels.add(when(isStatusPost(resource), "status post"));
         labels.add(formatStatus(clinicalStatus(resource), formatConcept(resource.path("clinicalStatus"))));
-        labels.addAll(texts(germanMarkers(resource, GERMAN_LATERALITY), Terms.SIDES::find));
+        labels.addAll(sides(resource));
         labels.add(when(isTrue(resource, "isSubpotent"), "subpotent dose"));
         return labels;
     }

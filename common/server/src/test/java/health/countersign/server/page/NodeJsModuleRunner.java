@@ -22,14 +22,14 @@ import java.util.Objects;
 public record NodeJsModuleRunner(Path directory) {
     private static final String FOLDER = "/record/";
 
-    /** Copies a test script to the directory, together with all files of the patient record web page. */
-    public static NodeJsModuleRunner withVerifier(Path directory, String script) throws IOException {
+    /** Copies test scripts to the directory, together with all files of the patient record web page. */
+    public static NodeJsModuleRunner withVerifier(Path directory, String... scripts) throws IOException {
         for (Map.Entry<String, WebFile> file : RecordPage.FILES.files().entrySet()) {
             Path target = directory.resolve(file.getKey());
             Files.createDirectories(target.getParent());
             Files.write(target, file.getValue().bytes().getBytes());
         }
-        return copyTo(directory, List.of(script));
+        return copyTo(directory, List.of(scripts));
     }
 
     /**

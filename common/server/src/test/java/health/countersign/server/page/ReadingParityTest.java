@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.reading.Alerts;
 import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reading.ResultSeries;
+import health.countersign.fhir.reconcile.Line;
+import health.countersign.fhir.reconcile.Reconciler;
+import health.countersign.fhir.reconcile.RecordEntry;
 import health.countersign.processes.SampleDataLocator;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -113,7 +117,7 @@ class ReadingParityTest {
         JSON.writeValue(
                 input.toFile(),
                 Map.of("now", CLOCK.millis(), "timeZone", CLOCK.getZone().getId(), "records", samples));
-        return JSON.readTree(NodeJsModuleRunner.withVerifier(directory, SCRIPT).run(SCRIPT, List.of(input.toString())));
+        return JSON.readTree(NodeJsModuleRunner.withVerifier(directory, SCRIPT, "reconciled-record.mjs").run(SCRIPT, List.of(input.toString())));
     }
 
     private static JsonNode readInJava(Sample sample) throws IOException {
@@ -127,9 +131,6 @@ class ReadingParityTest {
                                 sample.targets().get(reference.path("reference").asText()))
                         .map(resources::get));
         List<Integer> indexes = IntStream.range(0, resources.size()).boxed().toList();
-        List<Integer> results = indexes.stream()
-                .filter(index -> isOfType(resources.get(index), "Observation"))
-                .toList();
         String json = JSON.writeValueAsString(Map.of(
                 "readings",
                         resources.stream()
@@ -140,8 +141,28 @@ class ReadingParityTest {
                                 .map(each -> Alerts.isAlert(each, context))
                                 .toList(),
                 "order", ClinicalTime.newestFirst(indexes, resources::get, context.zone()),
-                "series", ResultSeries.group(results, resources::get, context)));
+                "lines", reconcile(resources, context)));
         return JSON.readTree(json.replace('\u00a0', ' ').replace('\u202f', ' '));
+    }
+
+    private static List<String> reconcile(List<JsonNode> resources, ReadingContext context) {
+        Reconciler<String> record = new Reconciler<>(
+                type -> resources.stream()
+                        .filter(each -> isOfType(each, type))
+                        .map(each -> new RecordEntry<>(each.path("id").asText(), "1", "v", "a", each, context))
+                        .toList(),
+                true,
+                context.zone());
+        Stream<Stream<List<?>>> lines = Stream.of(Reconciler.FactList.values())
+                .flatMap(list -> record.lines(list).stream())
+                .map(line -> Stream.of(List.of(line.reading().title()), line.reading().labels(), line.reading().details(), line.reading().notes(),
+                        List.of(line.members().size(), line.variants().size(), line.reading().group())));
+        Stream<Stream<List<?>>> results = record.results().stream()
+                .map(series -> Stream.of(series.latest().stream().map(Line::lead).toList(),
+                        List.of(series.latest().size() + series.others().size()), series.latest().get(0).reading().labels()));
+        return Stream.concat(lines, results)
+                .map(parts -> parts.flatMap(List::stream).map(String::valueOf).collect(Collectors.joining(" · ")))
+                .toList();
     }
 
     private static boolean isOfType(JsonNode resource, String type) {
@@ -174,7 +195,8 @@ class ReadingParityTest {
                             resource.path("resourceType").asText() + "/"
                                     + resource.path("id").asText(),
                             index);
-            sample.resources().add(resource);
+            // The service gives each entry an id of its own.
+            sample.resources().add(((ObjectNode) resource).put("id", "r" + index));
         }
     }
 }

@@ -33,7 +33,12 @@ public record ResourceRepository(SqlSession session) {
             + " FROM resource_keys k CROSS JOIN resources r WHERE r.ord = k.ord AND r.place = k.place AND k.key = ?";
 
     /** One version of an entry, exactly as it was signed. */
-    public record Content(ChangeId change, long changed, OrganizationId author, Bytes body) {}
+    public record Content(ChangeId change, long changed, OrganizationId author, Bytes body) {
+        /** Parses the resource, and keeps the precision of its decimals. */
+        public JsonNode tree() {
+            return FhirJsonCodec.readExact(body.array());
+        }
+    }
 
     /** Finds an entry by its local FHIR id or by its global id (the id that is the same at every organization). */
     public Optional<CurrentResourceVersion> find(String type, String name) {
@@ -401,6 +406,6 @@ public record ResourceRepository(SqlSession session) {
 
     /** Returns the parsed content of the current version. Decimals keep their trailing zeros. */
     public JsonNode tree(CurrentResourceVersion resource) {
-        return FhirJsonCodec.readExact(content(resource).body().array());
+        return content(resource).tree();
     }
 }

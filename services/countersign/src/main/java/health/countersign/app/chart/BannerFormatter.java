@@ -11,6 +11,7 @@ import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.PatientFacts;
 import health.countersign.fhir.reading.PregnancyStatus;
 import health.countersign.fhir.reading.ResourceReader;
+import health.countersign.fhir.reconcile.Reconciler;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -62,8 +63,9 @@ record BannerFormatter(PatientChart chart, TwoColumnLayout layout, SectionWriter
     private void writeAlerts() {
         PregnancyStatus pregnancy = new PregnancyStatus(
                 chart.entries().stream().map(ChartEntry::resource).toList(), chart.context());
-        List<ChartEntry> all =
-                concat(withPending(entry -> chart.isAlert(entry) || pregnancy.isCurrent(entry.resource())), implants());
+        List<ChartEntry> all = concat(
+                withPending(chart.entries(), entry -> chart.isAlert(entry) || pregnancy.isCurrent(entry.resource())),
+                implants());
         Set<String> observed = new HashSet<>();
         List<ChartEntry> alerts = all.stream()
                 .filter(entry -> !isCommittedObservation(entry) || observed.add(entry.title()))
@@ -75,7 +77,8 @@ record BannerFormatter(PatientChart chart, TwoColumnLayout layout, SectionWriter
 
     /** Returns the implants. A Device is left out if a statement about its use is shown, which says more. */
     private List<ChartEntry> implants() {
-        List<ChartEntry> all = withPending(entry -> entry.type().startsWith("Device") && entry.isIn(Group.CURRENT));
+        List<ChartEntry> all =
+                withPending(chart.entries(), entry -> entry.type().startsWith("Device") && entry.isIn(Group.CURRENT));
         Set<String> stated = all.stream()
                 .map(entry -> entry.card() + " "
                         + text(entry.resource(), "device", "reference").replace("urn:uuid:", "Device/"))
@@ -102,9 +105,10 @@ record BannerFormatter(PatientChart chart, TwoColumnLayout layout, SectionWriter
 
     /** If the record might be incomplete, a statement such as "No known allergies" gets a warning. */
     private void writeAllergies() {
-        List<ChartEntry> recorded = chart.of("AllergyIntolerance");
+        List<ChartEntry> recorded = chart.lines(Reconciler.FactList.ALLERGIES);
         List<ChartEntry> current =
-                withPending(entry -> entry.type().equals("AllergyIntolerance") && entry.isIn(Group.CURRENT)).stream()
+                withPending(recorded, entry -> entry.type().equals("AllergyIntolerance") && entry.isIn(Group.CURRENT))
+                        .stream()
                         .sorted(Comparator.comparing(entry -> entry.reading().severity()))
                         .toList();
         List<ChartEntry> statements =
@@ -127,15 +131,16 @@ record BannerFormatter(PatientChart chart, TwoColumnLayout layout, SectionWriter
     /**
      * A warning that is pending approval already applies. A pending change that would lift one does not lift it yet.
      */
-    private List<ChartEntry> withPending(Predicate<ChartEntry> applies) {
+    private List<ChartEntry> withPending(List<ChartEntry> committed, Predicate<ChartEntry> applies) {
         List<ChartEntry> pending = chart.unconfirmed().stream()
                 .filter(entry -> applies.test(entry) && !ResourceReader.isEnteredInError(entry.resource()))
                 .toList();
         Set<String> replaced = pending.stream().map(ChartEntry::key).collect(Collectors.toSet());
         return concat(
                 pending,
-                chart.entries().stream()
-                        .filter(entry -> applies.test(entry) && !replaced.contains(entry.key()))
+                committed.stream()
+                        .filter(entry ->
+                                applies.test(entry) && (entry.current().size() > 1 || !replaced.contains(entry.key())))
                         .toList());
     }
 }

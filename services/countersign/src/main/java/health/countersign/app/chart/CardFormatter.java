@@ -1,5 +1,6 @@
 package health.countersign.app.chart;
 
+import static health.countersign.fhir.reading.Texts.distinct;
 import static health.countersign.fhir.reading.Texts.enclosed;
 import static health.countersign.fhir.reading.Texts.firstOf;
 import static health.countersign.fhir.reading.Texts.join;
@@ -8,6 +9,7 @@ import static health.countersign.fhir.reading.Texts.texts;
 import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.RecentActivity;
+import health.countersign.fhir.reconcile.Reconciler;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,7 +54,7 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
     }
 
     private void writeMedicationsAndProblems(SectionWriter sections) {
-        List<ChartEntry> medications = chart.of("MedicationRequest", "MedicationStatement");
+        List<ChartEntry> medications = chart.lines(Reconciler.FactList.MEDICATIONS);
         List<ChartEntry> current = inGroups(medications, Group.CURRENT, Group.ABSENT);
         List<ChartEntry> uncertain = inGroups(medications, Group.UNCERTAIN);
         if (current.isEmpty() && !uncertain.isEmpty()) {
@@ -62,7 +64,7 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
         }
         sections.writeIfAny("Paused, planned or uncertain medications", uncertain, SectionWriter.NO_LIMIT);
         sections.writeIfAny("Past medications", inGroups(medications, Group.PAST), MAX_PAST);
-        List<ChartEntry> problems = chart.of("Condition");
+        List<ChartEntry> problems = chart.lines(Reconciler.FactList.PROBLEMS);
         sections.write("Problems", inGroups(problems, Group.CURRENT, Group.ABSENT), SectionWriter.NO_LIMIT);
         sections.writeIfAny("Resolved or ruled-out problems", inGroups(problems, Group.PAST), MAX_PAST);
     }
@@ -83,7 +85,8 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
         activity.nextVisit().ifPresent(visit -> layout.row("Next visit", join(" · ", visit.title(), visit.summary())));
         if (!activity.since().isEmpty()) {
             List<ChartEntry> shown = sections.select(activity.news(), MAX_NEW, ChartEntry::isCritical);
-            String titles = join("; ", texts(shown, entry -> entry.title() + enclosed(" (", entry.qualifiers(), ")")));
+            String titles = join(
+                    "; ", distinct(texts(shown, entry -> entry.title() + enclosed(" (", entry.qualifiers(), ")"))));
             layout.row("New since " + ClinicalTime.formatDay(activity.since()), firstOf(titles, "nothing recorded"));
             sections.countOmitted(activity.news().size() - shown.size());
         }
@@ -94,6 +97,9 @@ public record CardFormatter(PatientChart chart, TwoColumnLayout layout, boolean 
         Map<String, List<ChartEntry>> kinds = chart.entries().stream()
                 .filter(entry -> !NOT_IN_OTHER_ENTRIES.matcher(entry.type()).matches() && !chart.isAlert(entry))
                 .collect(Collectors.groupingBy(ChartEntry::typeName, TreeMap::new, Collectors.toList()));
+        kinds.replaceAll((kind, entries) -> entries.get(0).type().equals("Immunization")
+                ? chart.lines(Reconciler.FactList.IMMUNIZATIONS)
+                : entries);
         if (!chart.enteredInError().isEmpty()) {
             kinds.put("Entered in error", chart.enteredInError());
         }

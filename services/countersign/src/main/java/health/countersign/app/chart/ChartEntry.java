@@ -11,15 +11,33 @@ import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.Reading;
 import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.reading.Severity;
+import health.countersign.fhir.reconcile.Line;
 import health.countersign.rules.resource.SecurityLabels;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * One entry of a card with its reading.
  *
  * @param card the id of the card that contains the entry
  * @param node the entry as the service returns it, including its resource
+ * @param line the reconciled line that the entry stands for, in which case the reading is that of the line
  */
-record ChartEntry(String card, JsonNode node, Reading reading) {
+record ChartEntry(String card, JsonNode node, Reading reading, Optional<Line<JsonNode>> line) {
+    static ChartEntry of(Line<JsonNode> line) {
+        return new ChartEntry(line.members().get(0).entry().card(), line.lead(), line.reading(), Optional.of(line));
+    }
+
+    static ChartEntry of(Line.Member<JsonNode> member) {
+        return new ChartEntry(member.entry().card(), member.entry().item(), member.reading(), Optional.empty());
+    }
+
+    /** Returns the entries of the line that still count, or this entry if it does not stand for a line. */
+    List<ChartEntry> current() {
+        return line.map(each -> each.current().stream().map(ChartEntry::of).toList())
+                .orElse(List.of(this));
+    }
+
     String type() {
         return text(node, "type");
     }

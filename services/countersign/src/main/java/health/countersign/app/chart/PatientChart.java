@@ -17,6 +17,9 @@ import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reading.ResourceReader;
+import health.countersign.fhir.reconcile.Reconciler;
+import health.countersign.fhir.reconcile.RecordEntry;
+import health.countersign.fhir.reconcile.ResultSeries;
 import health.countersign.fhir.value.OriginalLinks;
 import java.time.Clock;
 import java.time.Instant;
@@ -28,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -53,6 +57,7 @@ public final class PatientChart {
     private final List<ChartEntry> entries;
     private final List<ChartEntry> enteredInError;
     private final List<ChartEntry> unconfirmed;
+    private final Reconciler<JsonNode> reconciler;
 
     /**
      * Loads the given card and all linked cards of the same patient.
@@ -83,6 +88,8 @@ public final class PatientChart {
         this.entries = committed.get(false);
         this.enteredInError = committed.get(true);
         this.unconfirmed = read("unconfirmed");
+        this.reconciler = new Reconciler<>(
+                type -> of(type).stream().map(this::toRecordEntry).toList(), isOnePerson(), clock.getZone());
     }
 
     /** Parses a response and preserves the precision of decimals. In FHIR, 128.50 is more precise than 128.5. */
@@ -113,8 +120,27 @@ public final class PatientChart {
 
     /** Reads an entry of a card, or an earlier or a proposed version of one. */
     ChartEntry read(String card, JsonNode node) {
-        ReadingContext onCard = context.withResolver(reference -> references.resolve(card, reference));
-        return new ChartEntry(card, node, ResourceReader.read(node.path("resource"), onCard));
+        return new ChartEntry(
+                card, node, ResourceReader.read(node.path("resource"), contextOf(card)), Optional.empty());
+    }
+
+    private ReadingContext contextOf(String card) {
+        return context.withResolver(reference -> references.resolve(card, reference));
+    }
+
+    private RecordEntry<JsonNode> toRecordEntry(ChartEntry entry) {
+        JsonNode node = entry.node();
+        return new RecordEntry<>(
+                node,
+                entry.card(),
+                text(node, "version"),
+                text(node, "author"),
+                entry.resource(),
+                contextOf(entry.card()));
+    }
+
+    private boolean isOnePerson() {
+        return all("flags").stream().noneMatch(flag -> text(flag, "code").equals("link-contradictory"));
     }
 
     /**
@@ -122,11 +148,9 @@ public final class PatientChart {
      * may belong to different people, and only the requested card counts.
      */
     List<JsonNode> patients() {
-        boolean isOnePerson =
-                all("flags").stream().noneMatch(flag -> text(flag, "code").equals("link-contradictory"));
         return Stream.of("entries", "unconfirmed")
                 .flatMap(list ->
-                        cards.stream().limit(isOnePerson ? cards.size() : 1).flatMap(card -> nodes(card, list)))
+                        cards.stream().limit(isOnePerson() ? cards.size() : 1).flatMap(card -> nodes(card, list)))
                 .filter(node -> text(node, "type").equals("Patient"))
                 .map(node -> node.path("resource"))
                 .sorted(Comparator.comparing(
@@ -193,6 +217,15 @@ public final class PatientChart {
         return entries.stream().filter(entry -> wanted.contains(entry.type())).toList();
     }
 
+    /** Returns one entry for each fact of a list, newest first. */
+    List<ChartEntry> lines(Reconciler.FactList list) {
+        return reconciler.lines(list).stream().map(ChartEntry::of).toList();
+    }
+
+    List<ResultSeries<JsonNode>> results() {
+        return reconciler.results();
+    }
+
     List<ChartEntry> enteredInError() {
         return enteredInError;
     }
@@ -234,22 +267,26 @@ public final class PatientChart {
 
     /** Formats the author and time of a change. */
     String authorAndTime(JsonNode change) {
-        return formatAuthor(change, TIME);
+        return join(", ", name(text(change, "author")), formatTime(change, TIME));
     }
 
-    /** Formats the name of the organization that recorded an entry, and the date on which the entry was recorded. */
+    /** Formats the sources of an entry or a line. A single entry also has the date on which it was recorded. */
     String source(ChartEntry entry) {
-        return prefixed("by ", formatAuthor(entry.node(), DAY));
+        List<ChartEntry> all = entry.current();
+        String names = join(
+                ", ", all.stream().map(this::sourceName).distinct().sorted().toList());
+        return prefixed("by ", join(", ", names, when(all.size() == 1, formatTime(entry.node(), DAY))));
     }
 
-    private String formatAuthor(JsonNode authored, DateTimeFormatter format) {
+    /** Names the practice that stated an entry, and the member that signed it. */
+    String sourceName(ChartEntry entry) {
+        return reconciler.sourceOf(toRecordEntry(entry)).describe(name(text(entry.node(), "author")));
+    }
+
+    private String formatTime(JsonNode authored, DateTimeFormatter format) {
         JsonNode at = authored.path("at");
-        return join(
-                ", ",
-                name(text(authored, "author")),
-                when(
-                        at.isNumber(),
-                        format.format(Instant.ofEpochMilli(at.asLong()).atZone(context.zone()))));
+        return when(
+                at.isNumber(), format.format(Instant.ofEpochMilli(at.asLong()).atZone(context.zone())));
     }
 
     /**

@@ -1,9 +1,10 @@
 package health.countersign.app.chart;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reading.ResultSeries;
+import health.countersign.fhir.reconcile.ResultSeries;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,9 +17,28 @@ record ResultsFormatter(PatientChart chart, SectionWriter sections) {
     private static final int MAX_OTHER_LABORATORY_VALUES = 4;
     private static final int MAX_OTHER_VALUES = 2;
 
+    /**
+     * The results of one test.
+     *
+     * @param concurrent the results that are not known to be older than the latest one
+     */
+    private record Test(ChartEntry latest, List<ChartEntry> concurrent, List<ChartEntry> others) {
+        static Test of(ResultSeries<JsonNode> series) {
+            List<ChartEntry> latest =
+                    series.latest().stream().map(ChartEntry::of).toList();
+            return new Test(
+                    latest.get(0),
+                    latest.subList(1, latest.size()),
+                    series.others().stream().map(ChartEntry::of).toList());
+        }
+
+        boolean hasCriticalValue() {
+            return latest.isCritical() || others.stream().anyMatch(ChartEntry::isCritical);
+        }
+    }
+
     void write() {
-        List<ResultSeries<ChartEntry>> tests =
-                ResultSeries.group(chart.of("Observation"), ChartEntry::resource, chart.context());
+        List<Test> tests = chart.results().stream().map(Test::of).toList();
         if (tests.isEmpty()) {
             sections.write("Results", List.of(), MAX_TESTS);
         }
@@ -27,11 +47,11 @@ record ResultsFormatter(PatientChart chart, SectionWriter sections) {
         write("Other results", tests, Group.OTHER, MAX_OTHER_LABORATORY_VALUES);
     }
 
-    private void write(String title, List<ResultSeries<ChartEntry>> all, Group group, int maxValues) {
-        List<ResultSeries<ChartEntry>> tests =
+    private void write(String title, List<Test> all, Group group, int maxValues) {
+        List<Test> tests =
                 all.stream().filter(test -> test.latest().isIn(group)).toList();
         Map<ChartEntry, List<String>> shown = new LinkedHashMap<>();
-        sections.select(tests, MAX_TESTS, test -> test.entries().stream().anyMatch(ChartEntry::isCritical))
+        sections.select(tests, MAX_TESTS, Test::hasCriticalValue)
                 .forEach(test -> shown.put(test.latest(), describe(test, maxValues)));
         if (!shown.isEmpty()) {
             sections.write(title, List.copyOf(shown.keySet()), shown::get);
@@ -40,17 +60,17 @@ record ResultsFormatter(PatientChart chart, SectionWriter sections) {
     }
 
     /** The other results are not all earlier: a newer one can be canceled or without a value. */
-    private List<String> describe(ResultSeries<ChartEntry> test, int maxValues) {
+    private List<String> describe(Test test, int maxValues) {
         ChartEntry latest = test.latest();
         String range = ResourceReader.referenceRanges(latest.resource());
-        List<ChartEntry> others = test.entries().stream()
-                .filter(entry -> !entry.key().equals(latest.key()))
-                .toList();
-        List<ChartEntry> shown = sections.select(others, maxValues, ChartEntry::isCritical);
         List<String> lines = new ArrayList<>(List.of(latest.summary()));
-        shown.forEach(entry -> lines.add(relation(entry, latest) + entry.summaryWithout(range)));
-        if (shown.size() < others.size()) {
-            lines.add("… and %d more (--all)".formatted(others.size() - shown.size()));
+        sections.select(test.concurrent(), maxValues, ChartEntry::isCritical)
+                .forEach(entry -> lines.add("not known to be older: " + entry.summaryWithout(range)));
+        sections.select(test.others(), maxValues, ChartEntry::isCritical)
+                .forEach(entry -> lines.add(relation(entry, latest) + entry.summaryWithout(range)));
+        int omitted = 1 + test.concurrent().size() + test.others().size() - lines.size();
+        if (omitted > 0) {
+            lines.add("… and %d more (--all)".formatted(omitted));
         }
         return lines;
     }

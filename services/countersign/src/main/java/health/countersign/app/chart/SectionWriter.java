@@ -4,7 +4,10 @@ import static health.countersign.fhir.reading.Texts.join;
 import static health.countersign.fhir.reading.Texts.prefixed;
 import static health.countersign.fhir.reading.Texts.when;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.reconcile.Line;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -44,8 +47,23 @@ record SectionWriter(PatientChart chart, TwoColumnLayout layout, boolean showAll
         for (ChartEntry entry : entries) {
             List<String> paragraphs = describe.apply(entry);
             layout.row(entry.title(), join(" · ", paragraphs.get(0), when(common.isEmpty(), chart.source(entry))));
-            chart.findings(entry.node().path("remarks")).forEach(remark -> layout.row("", "Remark of " + remark));
+            entry.line().ifPresent(this::writeMembers);
+            entry.current().stream()
+                    .flatMap(each -> chart.findings(each.node().path("remarks")).stream())
+                    .distinct()
+                    .forEach(remark -> layout.row("", "Remark of " + remark));
             paragraphs.stream().skip(1).forEach(paragraph -> layout.row("", paragraph));
+        }
+    }
+
+    /** Writes the entries of a line that disagree or have another dosage, or all of them if everything is shown. */
+    private void writeMembers(Line<JsonNode> line) {
+        for (Line.Member<JsonNode> member : showAll && line.members().size() > 1 ? line.members() : line.variants()) {
+            ChartEntry entry = ChartEntry.of(member);
+            String role = when(
+                    member.role() != Line.Role.CURRENT,
+                    " (" + member.role().name().toLowerCase(Locale.ROOT) + ")");
+            layout.row("", "- " + chart.sourceName(entry) + role + ": " + join(" · ", entry.title(), entry.summary()));
         }
     }
 

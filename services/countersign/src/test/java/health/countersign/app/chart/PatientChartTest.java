@@ -389,8 +389,8 @@ class PatientChartTest {
         List<String> entries = new ArrayList<>();
         for (int i = 10; i < 40; i++) {
             entries.add(entry("MedicationRequest", "m" + i, RAMIPRIL.formatted(i)));
-            entries.add(
-                    entry("MedicationRequest", "s" + i, RAMIPRIL.formatted(1).replace("active", "stopped")));
+            String stopped = RAMIPRIL.formatted(1).replace("active", "stopped");
+            entries.add(entry("MedicationRequest", "s" + i, stopped.replace("Ramipril", "Drug " + i)));
             entries.add(entry("Flag", "f" + i, "{\"code\": {\"text\": \"Flag %d\"}}".formatted(i)));
             entries.add(entry("AllergyIntolerance", "a" + i, "{\"code\": {\"text\": \"Allergen %d\"}}".formatted(i)));
             entries.add(entry("Observation", "t" + i, result.formatted(i, 2026, 1, "N")));
@@ -402,7 +402,7 @@ class PatientChartTest {
         String text = render(false);
 
         for (int i = 10; i < 40; i++) {
-            assertThat(text).contains("Ramipril %d mg".formatted(i), "Flag " + i, "Allergen " + i);
+            assertThat(text).contains(" %d mg twice daily".formatted(i), "Flag " + i, "Allergen " + i);
         }
         assertThat(text)
                 .contains("twice daily\n … and 25 more (--all)", "… and 18 more (--all)", "Entered in error 1")

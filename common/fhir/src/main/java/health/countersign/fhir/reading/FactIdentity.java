@@ -1,0 +1,200 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.Codings.SNOMED;
+import static health.countersign.fhir.reading.Codings.realCodings;
+import static health.countersign.fhir.reading.Codings.systemOf;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcepts;
+import static health.countersign.fhir.reading.DataTypeFormatter.isStated;
+import static health.countersign.fhir.reading.FhirJson.extension;
+import static health.countersign.fhir.reading.FhirJson.first;
+import static health.countersign.fhir.reading.FhirJson.has;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.Texts.concat;
+import static health.countersign.fhir.reading.Texts.distinct;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The subject of an allergy, a problem, a medication or a vaccination, in a form that lets equal facts be recognized.
+ *
+ * @param codes as {@code system|code}, with the most specific system first
+ * @param names in lower case. The name of a medication lacks its strength.
+ * @param qualifier must be equal for two entries to describe one fact
+ */
+public record FactIdentity(List<String> codes, List<String> names, String qualifier) {
+    /** An amount with its unit, such as "5 mg" or "100 UNT/ML". */
+    static final Pattern STRENGTH = Pattern.compile("(?<![\\w.,])(\\d[\\d.,]{0,15}) ?"
+            + "(mg|mcg|µg|ug|g|ml|meq|units?|unt|iu|hr|actuat|%)(?![a-z])(/(?:ml|hr|actuat))?");
+
+    private static final String RXNORM = "http://www.nlm.nih.gov/research/umls/rxnorm";
+    private static final String CVX = "http://hl7.org/fhir/sid/cvx";
+    private static final String EXPOSURE_RISK =
+            "http://hl7.org/fhir/StructureDefinition/allergyintolerance-substanceExposureRisk";
+    private static final List<String> SPECIFIC_SYSTEMS = List.of(RXNORM, CVX, SNOMED);
+    private static final Map<String, String> ALIASES =
+            Map.of("urn:oid:2.16.840.1.113883.6.88", RXNORM, "urn:oid:2.16.840.1.113883.12.292", CVX);
+
+    /** Two organizations can use one local code for different things, so only public code systems count. */
+    private static final Pattern PUBLIC_SYSTEM =
+            Pattern.compile("(?i)rxnorm|snomed|/(cvx|icd|icpc|atc|ndc|pzn)|fdasis|dmd\\.nhs");
+
+    /** Codes such as "Problem", "Drug allergy" and "unknown vaccine", which do not say which fact is meant. */
+    private static final Set<String> GENERIC_CODES = Stream.concat(
+                    Stream.of(
+                                    "55607006",
+                                    "64572001",
+                                    "404684003",
+                                    "282291009",
+                                    "409586006",
+                                    "418799008",
+                                    "74964007",
+                                    "419199007",
+                                    "416098002",
+                                    "414285001",
+                                    "418038007",
+                                    "419511003",
+                                    "59037007",
+                                    "235719002",
+                                    "420134006",
+                                    "418471000",
+                                    "609328004",
+                                    "473011001",
+                                    "105590001",
+                                    "410942007",
+                                    "373873005",
+                                    "763158003")
+                            .map(code -> SNOMED + "|" + code),
+                    Stream.of(CVX + "|998", CVX + "|999"))
+            .collect(Collectors.toUnmodifiableSet());
+
+    private static final Pattern GENERIC_NAME = Pattern.compile("(other|unknown|unspecified|none|n/?a"
+            + "|see (note|comment)s?|((drug|food) )?allergy|problem|diagnosis|disease|medication|drug|vaccine)?");
+
+    /** Words that do not tell two drugs apart, unless the name starts with them, as in "potassium chloride". */
+    private static final Pattern FORM_WORD =
+            Pattern.compile("oral|tablets?|tab|capsules?|cap|sodium|hydrochloride|hcl|calcium|potassium");
+
+    private static final Pattern NOISE =
+            Pattern.compile("\\p{Cf}|\\((disorder|finding|substance|product|specimen|organism)\\)");
+    private static final Pattern SPACES = Pattern.compile("(?U)\\s+");
+    private static final Pattern BRAND = Pattern.compile("\\[[^\\[\\]]*]");
+    private static final Pattern SEPARATORS = Pattern.compile("[ ,/()]+");
+
+    /** Reads the identity of a resource. It has no codes and no names if it must not be merged with any other. */
+    public static FactIdentity of(JsonNode resource, Reading reading, ReadingContext context) {
+        String type = text(resource, "resourceType");
+        JsonNode concept = conceptOf(resource, context);
+        List<JsonNode> codings = specificCodings(concept);
+        boolean isMedication = type.startsWith("Medication");
+        String written = isStated(concept) ? formatConcept(concept) : text(resource, "medicationReference", "display");
+        // The title of a compounded medication also has its ingredients.
+        String name =
+                when(isMeaningful(concept, normalize(written)), normalize(isMedication ? reading.title() : written));
+        List<String> names = Stream.of(name, normalize(text(first(codings.stream()), "display")))
+                .filter(each -> isMeaningful(concept, each))
+                .map(each -> isMedication ? drugName(each) : each)
+                .toList();
+        RecordedTime day = RecordedTime.of(text(resource, "occurrenceDateTime"), context.zone());
+        String qualifier = join(
+                "|",
+                day.day(),
+                normalize(formatConcepts(resource.path("bodySite"))),
+                join("|", concat(StatusReader.sides(resource), StatusReader.modifiers(resource))),
+                when(reading.group() == Group.ABSENT, "absent"));
+        return type.equals("Immunization") && !day.hasDay()
+                ? new FactIdentity(List.of(), List.of(), qualifier)
+                : new FactIdentity(distinct(texts(codings, FactIdentity::codeOf)), distinct(names), qualifier);
+    }
+
+    /** Returns the main name, or an empty string if there is none. */
+    public String name() {
+        return firstOf(names);
+    }
+
+    /** Returns a name in lower case, without invisible characters and without the semantic tag of SNOMED CT. */
+    public static String normalize(String name) {
+        return SPACES.matcher(NOISE.matcher(name.toLowerCase(Locale.ROOT)).replaceAll(""))
+                .replaceAll(" ")
+                .strip();
+    }
+
+    private static String drugName(String name) {
+        String bare = BRAND.matcher(STRENGTH.matcher(name).replaceAll(" ")).replaceAll(" ");
+        List<String> words =
+                SEPARATORS.splitAsStream(bare).filter(word -> !word.isEmpty()).toList();
+        return IntStream.range(0, words.size())
+                .filter(index ->
+                        index == 0 || !FORM_WORD.matcher(words.get(index)).matches())
+                .mapToObj(words::get)
+                .collect(Collectors.joining(" "));
+    }
+
+    private static JsonNode conceptOf(JsonNode resource, ReadingContext context) {
+        if (text(resource, "resourceType").equals("AllergyIntolerance")) {
+            return allergen(resource);
+        }
+        JsonNode concept = TitleReader.namingConcept(resource);
+        return has(concept)
+                ? concept
+                : MedicationTitleReader.referencedBy(resource, context).path("code");
+    }
+
+    private static JsonNode allergen(JsonNode allergy) {
+        JsonNode code = allergy.path("code");
+        if (!specificCodings(code).isEmpty()
+                || (isStated(code) && isMeaningful(code, normalize(formatConcept(code))))) {
+            return code;
+        }
+        List<JsonNode> substances = Stream.concat(
+                        Stream.of(extension(extension(allergy, EXPOSURE_RISK), "substance")
+                                .path("valueCodeableConcept")),
+                        many(allergy, "reaction").stream().map(reaction -> reaction.path("substance")))
+                .filter(DataTypeFormatter::isStated)
+                .toList();
+        return distinct(texts(substances, DataTypeFormatter::formatConcept)).size() == 1
+                ? substances.get(0)
+                : MissingNode.getInstance();
+    }
+
+    private static List<JsonNode> specificCodings(JsonNode concept) {
+        return realCodings(concept).stream()
+                .filter(coding -> !text(coding, "code").isEmpty()
+                        && PUBLIC_SYSTEM.matcher(systemName(coding)).find()
+                        && !GENERIC_CODES.contains(codeOf(coding)))
+                .sorted(Comparator.comparing(coding ->
+                        concat(SPECIFIC_SYSTEMS, List.of(systemName(coding))).indexOf(systemName(coding))))
+                .toList();
+    }
+
+    private static boolean isMeaningful(JsonNode concept, String name) {
+        return !GENERIC_NAME.matcher(name).matches()
+                && realCodings(concept).stream()
+                        .noneMatch(coding -> name.equals(normalize(text(coding, "code")))
+                                || (GENERIC_CODES.contains(codeOf(coding))
+                                        && name.equals(normalize(text(coding, "display")))));
+    }
+
+    private static String systemName(JsonNode coding) {
+        return ALIASES.getOrDefault(text(coding, "system"), systemOf(coding));
+    }
+
+    private static String codeOf(JsonNode coding) {
+        return systemName(coding) + "|" + text(coding, "code").replace(".", "");
+    }
+}

@@ -1,0 +1,171 @@
+package health.countersign.fhir.reading;
+
+import static health.countersign.fhir.reading.Codings.LOINC;
+import static health.countersign.fhir.reading.Codings.SNOMED;
+import static health.countersign.fhir.reading.Codings.realCodings;
+import static health.countersign.fhir.reading.Codings.systemOf;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatChoice;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatConcept;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatReference;
+import static health.countersign.fhir.reading.DataTypeFormatter.formatUnit;
+import static health.countersign.fhir.reading.DataTypeFormatter.isStated;
+import static health.countersign.fhir.reading.FhirJson.at;
+import static health.countersign.fhir.reading.FhirJson.first;
+import static health.countersign.fhir.reading.FhirJson.firstPresent;
+import static health.countersign.fhir.reading.FhirJson.has;
+import static health.countersign.fhir.reading.FhirJson.many;
+import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.reading.Texts.concat;
+import static health.countersign.fhir.reading.Texts.firstOf;
+import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
+import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.fhir.reading.Texts.when;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads which test an Observation is a result of: its code, subject, specimen and organism. */
+public final class TestIdentity {
+    /** Epic adds this LOINC code to every vital sign. It does not identify a test. */
+    private static final String ANY_VITAL_SIGN = "8716-3";
+
+    /** The names and the codes, in SNOMED CT and HL7 table 0487, of specimens whose results share one trend. */
+    private static final Pattern BLOOD = Pattern.compile("((whole |venous )?blood( venous)?|serum( or plasma|/plasma)?"
+            + "|plasma|ser|plas|bld|bldv|wb|119364003|119361006|119297000|122555007|258580003|122592007)"
+            + "( specimen| sample)?");
+
+    private static final Pattern CULTURE = Pattern.compile("(?i)bacteri|organism|culture|isolate|fung|kultur|erreger"
+            + "|keim|\\b(630-4|600-7|6463-4|11475-1|634-6|43409-2)\\b");
+    private static final Pattern SUSCEPTIBILITY =
+            Pattern.compile("(?im)suscept|sensitiv|resist|\\bmic\\b|^(s|i|r|sdd|ns|intermediate)$");
+    private static final Pattern NUMBER = Pattern.compile("[<>≤≥= ]*\\d");
+
+    /**
+     * The specimen of a result.
+     *
+     * @param key is empty if there is no specimen, or if a LOINC code already implies blood
+     */
+    public record Specimen(String key, String name) {}
+
+    private TestIdentity() {}
+
+    /**
+     * Returns a key that is equal for results with the same code, subject and body site. A standard code takes
+     * precedence over a local one, because two laboratories can use one local code for different tests.
+     */
+    public static String testKey(JsonNode observation) {
+        List<String> codes = texts(
+                realCodings(observation.path("code")),
+                coding -> when(
+                        !text(coding, "code").equals(ANY_VITAL_SIGN),
+                        prefixed(systemOf(coding) + "|", text(coding, "code"))));
+        String test = Stream.of(LOINC + "|", SNOMED + "|", "")
+                .flatMap(system -> codes.stream().filter(code -> code.startsWith(system)))
+                .findFirst()
+                .orElseGet(() -> formatConcept(observation.path("code")));
+        List<String> focus =
+                texts(many(observation, "focus"), each -> firstOf(text(each, "reference"), formatReference(each), "?"));
+        return String.join("\n", test, join(",", focus), formatConcept(observation.path("bodySite")));
+    }
+
+    /** Returns the specimen of a result. A specimen that cannot be read is different from all others. */
+    public static Specimen specimenOf(JsonNode observation, ReadingContext context) {
+        JsonNode reference = observation.path("specimen");
+        if (!has(reference)) {
+            return new Specimen("", "");
+        }
+        JsonNode specimen = first(TitleReader.resolve(reference, observation, context).stream());
+        String type = has(specimen) ? formatConcept(specimen.path("type")) : FhirJson.displayText(reference, "display");
+        String name = join(", ", type, formatConcept(at(specimen, "collection", "bodySite")));
+        if (concat(List.of(type), texts(realCodings(specimen.path("type")), each -> text(each, "code"))).stream()
+                .anyMatch(each -> BLOOD.matcher(FactIdentity.normalize(each)).matches())) {
+            boolean isImplied = realCodings(observation.path("code")).stream()
+                    .anyMatch(each -> systemOf(each).equals(LOINC));
+            return new Specimen(when(!isImplied, "blood"), name);
+        }
+        return new Specimen(
+                has(specimen) || !name.isEmpty()
+                        ? FactIdentity.normalize(name).replaceFirst(" (specimen|sample)\\b", "")
+                        : formatReference(reference),
+                name);
+    }
+
+    /** Returns whether a result names an organism. One culture can have several such results. */
+    public static boolean isCulture(JsonNode observation) {
+        return !has(observation, "valueQuantity")
+                && CULTURE.matcher(wordsOf(observation, "code")).find();
+    }
+
+    /**
+     * Returns the organism for which a result applies, or an empty string.
+     *
+     * @param parent the result that lists it as a member, or from which it is derived
+     */
+    public static String organismOf(JsonNode observation, JsonNode parent) {
+        return when(
+                isSusceptibility(observation) || isCulture(parent),
+                formatConcept(firstPresent(parent, "valueCodeableConcept", "valueString")));
+    }
+
+    public static boolean isSusceptibility(JsonNode observation) {
+        return SUSCEPTIBILITY
+                .matcher(wordsOf(observation, "code", "interpretation", "valueCodeableConcept", "valueString"))
+                .find();
+    }
+
+    public static boolean hasUsableValue(JsonNode observation) {
+        return !text(observation, "status").equals("cancelled")
+                && withComponents(observation).anyMatch(TestIdentity::hasOwnValue);
+    }
+
+    public static boolean isNumeric(JsonNode observation) {
+        return withComponents(observation)
+                .anyMatch(result -> Stream.of("valueQuantity", "valueRange", "valueRatio", "valueInteger")
+                                .anyMatch(result::has)
+                        || NUMBER.matcher(text(result, "valueString")).lookingAt());
+    }
+
+    /** Returns a key that is equal for results with the same value, whatever its trailing zeros. */
+    public static String valueKey(JsonNode observation, ReadingContext context) {
+        return many(observation, "component").stream()
+                .map(each -> testKey(each) + " " + ownValueKey(each, context))
+                .sorted()
+                .collect(Collectors.joining(
+                        "\n", hasUsableValue(observation) + "\n" + ownValueKey(observation, context) + "\n", ""));
+    }
+
+    private static String ownValueKey(JsonNode result, ReadingContext context) {
+        JsonNode quantity = result.path("valueQuantity");
+        return FactIdentity.normalize(
+                has(quantity)
+                        ? join(" ", text(quantity, "comparator"), text(quantity, "value"), formatUnit(quantity))
+                        : formatChoice(result, "value", context));
+    }
+
+    private static Stream<JsonNode> withComponents(JsonNode observation) {
+        return Stream.concat(Stream.of(observation), many(observation, "component").stream());
+    }
+
+    private static boolean hasOwnValue(JsonNode result) {
+        FhirJson.Choice value = FhirJson.Choice.of(result, "value");
+        return switch (value.type()) {
+            case "Quantity" -> !text(value.value(), "value").isEmpty();
+            case "CodeableConcept" -> isStated(value.value());
+            default -> value.exists();
+        };
+    }
+
+    private static String wordsOf(JsonNode observation, String... elements) {
+        return Stream.of(elements)
+                .flatMap(element -> many(observation, element).stream())
+                .flatMap(concept -> Stream.concat(
+                        Stream.of(formatConcept(concept)),
+                        realCodings(concept).stream()
+                                .flatMap(each -> Stream.of(text(each, "code"), text(each, "display")))))
+                .collect(Collectors.joining("\n"));
+    }
+}

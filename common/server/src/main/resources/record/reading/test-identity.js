@@ -1,0 +1,100 @@
+// Reads which test an Observation is a result of: its code, subject, specimen and organism.
+
+import { formatChoice, formatConcept, formatReference, formatUnit, isStated, LOINC, realCodings, SNOMED, systemOf } from './datatypes.js';
+import { normalize } from './fact-identity.js';
+import { choice, displayText, join, many, textOf } from './json.js';
+import { resolve } from './title.js';
+
+/** @typedef {import('./json.js').Json} Json */
+/** @typedef {import('./reading.js').Context} Context */
+
+/** Epic adds this LOINC code to every vital sign. It does not identify a test. */
+const ANY_VITAL_SIGN = '8716-3';
+
+/** The names and the codes, in SNOMED CT and HL7 table 0487, of specimens whose results share one trend. */
+const BLOOD = /^((whole |venous )?blood( venous)?|serum( or plasma|\/plasma)?|plasma|ser|plas|bld|bldv|wb|119364003|119361006|119297000|122555007|258580003|122592007)( specimen| sample)?$/;
+
+const CULTURE = /bacteri|organism|culture|isolate|fung|kultur|erreger|keim|\b(630-4|600-7|6463-4|11475-1|634-6|43409-2)\b/i;
+const SUSCEPTIBILITY = /suscept|sensitiv|resist|\bmic\b|^(s|i|r|sdd|ns|intermediate)$/im;
+
+/**
+ * Returns a key that is equal for results with the same code, subject and body site. A standard code takes precedence over
+ * a local one, because two laboratories can use one local code for different tests.
+ *
+ * @type {(observation: Json) => string}
+ */
+export function testKey(observation) {
+  const codings = realCodings(observation.code).filter((each) => each.code && each.code !== ANY_VITAL_SIGN);
+  const coding = codings.find((each) => systemOf(each) === LOINC) ?? codings.find((each) => systemOf(each) === SNOMED) ?? codings[0];
+  const focus = many(observation.focus).map((each) => textOf(each.reference) || formatReference(each) || '?');
+  return [coding ? `${systemOf(coding)}|${textOf(coding.code)}` : formatConcept(observation.code), focus, formatConcept(observation.bodySite)].join('\n');
+}
+
+/**
+ * Returns the specimen of a result. Its key is empty if there is none, or if a LOINC code already implies blood. A specimen
+ * that cannot be read is different from all others.
+ *
+ * @type {(observation: Json, context: Context) => {key: string, name: string}}
+ */
+export function specimenOf(observation, context) {
+  if (!observation.specimen) return { key: '', name: '' };
+  const specimen = resolve(observation.specimen, observation, context);
+  const type = specimen ? formatConcept(specimen.type) : displayText(observation.specimen.display);
+  const site = formatConcept(specimen?.collection?.bodySite);
+  const name = join(', ', [type, site]);
+  if (![type, ...realCodings(specimen?.type).map((each) => textOf(each.code))].some((each) => BLOOD.test(normalize(each)))) {
+    return { key: specimen || name ? normalize(name).replace(/ (specimen|sample)\b/, '') : formatReference(observation.specimen), name };
+  }
+  return { key: realCodings(observation.code).some((each) => systemOf(each) === LOINC) ? '' : 'blood', name };
+}
+
+/** @type {(concepts: Json) => string} */
+const wordsOf = (concepts) => [...many(concepts).map(formatConcept), ...many(concepts).flatMap(realCodings).flatMap((each) => [textOf(each.code), textOf(each.display)])].join('\n');
+
+/**
+ * Returns whether a result names an organism. One culture can have several such results.
+ *
+ * @type {(observation: Json) => boolean}
+ */
+export const isCulture = (observation) => !observation.valueQuantity && CULTURE.test(wordsOf(observation.code));
+
+/**
+ * Returns the organism for which a result applies, or an empty string.
+ *
+ * @param {Json} observation
+ * @param {Json} parent the result that lists it as a member, or from which it is derived
+ */
+export function organismOf(observation, parent) {
+  const name = formatConcept(parent.valueCodeableConcept ?? parent.valueString);
+  const isTested = SUSCEPTIBILITY.test(wordsOf([observation.code, observation.interpretation, observation.valueCodeableConcept, observation.valueString].flat()));
+  return isTested || isCulture(parent) ? name : '';
+}
+
+/** @type {(result: Json) => boolean} */
+function hasOwnValue(result) {
+  if (result.valueQuantity) return textOf(result.valueQuantity.value) !== '';
+  return result.valueCodeableConcept ? isStated(result.valueCodeableConcept) : Boolean(choice(result, 'value'));
+}
+
+/** @type {(observation: Json) => boolean} */
+export const hasUsableValue = (observation) => observation.status !== 'cancelled' && (hasOwnValue(observation) || many(observation.component).some(hasOwnValue));
+
+/** @type {(result: Json) => boolean} */
+const hasNumber = (result) => Boolean(result.valueQuantity ?? result.valueRange ?? result.valueRatio) || result.valueInteger !== undefined || /^[<>≤≥= ]*\d/.test(textOf(result.valueString));
+
+/** @type {(observation: Json) => boolean} */
+export const isNumeric = (observation) => hasNumber(observation) || many(observation.component).some(hasNumber);
+
+/** @type {(result: Json) => string} */
+const ownValueKey = (result) => normalize(result.valueQuantity
+  ? join(' ', [textOf(result.valueQuantity.comparator), textOf(result.valueQuantity.value), formatUnit(result.valueQuantity)])
+  : formatChoice(result, 'value'));
+
+/**
+ * Returns a key that is equal for results with the same value, whatever its trailing zeros.
+ *
+ * @type {(observation: Json) => string}
+ */
+export const valueKey = (observation) => [
+  hasUsableValue(observation), ownValueKey(observation), ...many(observation.component).map((each) => `${testKey(each)} ${ownValueKey(each)}`).sort(),
+].join('\n');
