@@ -33,6 +33,7 @@ final class SectionNarrative {
     private final CdaElement text;
     private final NavigableMap<Integer, NarrativeRow> rowsByOffset = new TreeMap<>();
     private final Map<String, List<NarrativeRow>> rowsByWord = new HashMap<>();
+    private final Map<NarrativeRow, String> normalized = new HashMap<>();
     private final String content;
     private final boolean absence;
 
@@ -62,6 +63,7 @@ final class SectionNarrative {
 
     private void index(int offset, NarrativeRow row) {
         rowsByOffset.put(offset, row);
+        normalized.put(row, NarrativeRow.normalize(row.text()));
         words(row.text())
                 .distinct()
                 .forEach(word -> rowsByWord
@@ -137,7 +139,7 @@ final class SectionNarrative {
                 .filter(candidates -> candidates.size() <= MAX_CANDIDATES && wanted.length() >= MIN_NAME_LENGTH)
                 .orElse(List.of())
                 .stream()
-                .filter(row -> NarrativeRow.normalize(row.text()).contains(wanted))
+                .filter(row -> normalized.get(row).contains(wanted))
                 .toList();
         rows = narrow(rows, row -> row.phrases().anyMatch(wanted::equals));
         rows = narrow(rows, row -> row.text().contains(year));

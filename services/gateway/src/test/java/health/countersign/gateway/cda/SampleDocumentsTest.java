@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.write.ResourceUpdate;
+import health.countersign.gateway.write.UpdateBundleBuilder;
 import health.countersign.processes.SampleDataLocator;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +63,45 @@ class SampleDocumentsTest {
             assertNothingNegatedIsAsserted(sample, resources);
         }
         assertThat(mapped).isPositive().isGreaterThanOrEqualTo(total * 95 / 100);
+    }
+
+    @Test
+    void repeatedExportWithNewIdsMatchesEveryStoredEntry() throws IOException {
+        Path folder = SampleDataLocator.folder("ccda/vendors");
+        for (Map.Entry<String, JsonNode> sample :
+                FhirServer.JSON.readTree(folder.resolve("counts.json").toFile()).properties()) {
+            String xml = Files.readString(folder.resolve(sample.getKey()), ISO_8859_1);
+            CdaTranslation first = CdaTranslation.of(xml.getBytes(ISO_8859_1), ZoneId.of("UTC"), "hospital-a");
+            String sender =
+                    EntryUpdates.sender("hospital-a", first.document().create().path("custodian"));
+            List<ResourceUpdate> repeated = first.entries().stream()
+                    .map(update -> new ResourceUpdate(update.type(), "new " + update.key())
+                            .edit(entry -> entry.setAll(withNewIds(update.create()))))
+                    .toList();
+            Map<ResourceUpdate, String> keys = new StoredEntryMatcher(
+                            "P", stored(first), Map.of(first.document().placeholder(), sender), Set.of())
+                    .match(repeated);
+            assertThat(keys.values())
+                    .as(sample.getKey())
+                    .doesNotHaveDuplicates()
+                    .noneMatch(key -> key.startsWith("new "));
+        }
+    }
+
+    private static ObjectNode withNewIds(ObjectNode entry) {
+        entry.path("identifier")
+                .forEach(id ->
+                        ((ObjectNode) id).put("value", "new " + id.path("value").asText()));
+        entry.path("result")
+                .forEach(result -> ((ObjectNode) result)
+                        .put("reference", result.path("reference").asText().replaceFirst(" ", " new ")));
+        return entry;
+    }
+
+    private static List<ObjectNode> stored(CdaTranslation translation) {
+        UpdateBundleBuilder builder = new UpdateBundleBuilder("P", List.of());
+        builder.addAll(translation.entries());
+        return builder.resources();
     }
 
     private static void assertNothingNegatedIsAsserted(Map.Entry<String, JsonNode> sample, List<ObjectNode> resources) {
