@@ -3,6 +3,7 @@ package health.countersign.gateway.cda;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.write.FhirJsonBuilder;
+import health.countersign.gateway.write.Uncertainty;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,7 +28,7 @@ final class AttentionCollector {
 
     /** Reports a resource that is stored with the uncertainty extension. */
     void addDoubt(EntryKind kind, ObjectNode resource) {
-        String doubt = EntryStatus.doubtOf(resource);
+        String doubt = Uncertainty.reason(resource);
         if (!doubt.isEmpty() && !EntryStatus.ROUTINE_DOUBTS.contains(doubt)) {
             add(MessageWarning.attention("Uncertain " + kind.noun() + ": \t. " + doubt), EntryNames.of(resource));
         }

@@ -1,9 +1,7 @@
 package health.countersign.gateway.cda;
 
-import static health.countersign.gateway.write.FhirJsonBuilder.object;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.write.Uncertainty;
 import java.util.Set;
 
 /**
@@ -14,9 +12,6 @@ import java.util.Set;
  * @param doubt a sentence that explains why the status is uncertain, or an empty string
  */
 record EntryStatus(String code, String end, String doubt) {
-    /** The extension that holds the reason why an entry's status or content is doubtful. */
-    static final String UNCERTAINTY = "https://countersign.health/uncertainty";
-
     static final String NO_END = "The document marks it as completed, but gives no end date.";
     static final String SAME_START_AND_END = "The document gives its start as its end, so it may not have ended.";
     static final String CALLED_ENDED = "The document marks it as active, but also calls it ended.";
@@ -47,14 +42,8 @@ record EntryStatus(String code, String end, String doubt) {
     /** Gives a resource the uncertainty extension, unless the doubt is empty. It replaces an earlier doubt. */
     static ObjectNode withDoubt(ObjectNode resource, String doubt) {
         if (!doubt.isEmpty()) {
-            resource.withArrayProperty("extension")
-                    .removeIf(extension -> extension.path("url").asText().equals(UNCERTAINTY))
-                    .add(object("url", UNCERTAINTY, "valueString", doubt));
+            Uncertainty.mark(resource, doubt);
         }
         return resource;
-    }
-
-    static String doubtOf(JsonNode resource) {
-        return EntryUpdates.extension(resource, UNCERTAINTY).path("valueString").asText();
     }
 }

@@ -9,7 +9,10 @@ import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.reading.Severity;
 import health.countersign.gateway.write.EntryOwnership;
+import health.countersign.gateway.write.Uncertainty;
 import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +38,7 @@ record OmittedEntries(
     static OmittedEntries of(
             List<ObjectNode> omitted, CdaTranslation version, EntryOwnership ownership, String organization) {
         Set<String> uncertain = findUncertain(omitted, version);
-        ReadingContext context = ReadingContext.of(Clock.systemUTC());
+        ReadingContext context = contextOf(version);
         Set<String> essential = omitted.stream()
                 .filter(entry -> isEssential(entry, context))
                 .map(EntryUpdates::path)
@@ -49,11 +52,19 @@ record OmittedEntries(
                 entries.uncertain.add(entry);
             } else if (!isOrHasResultIn(entry, essential)) {
                 entries.retractable.add(entry);
-            } else if (!EntryStatus.doubtOf(entry).equals(DOUBT)) {
+            } else if (!Uncertainty.reason(entry).equals(DOUBT)) {
                 entries.essential.add(entry);
             }
         }
         return entries;
+    }
+
+    /** Reads entries on the day of the new version. Without such a day, no end of an entry has passed. */
+    private static ReadingContext contextOf(CdaTranslation version) {
+        String day = EntryStatus.day(
+                version.document().create().at("/content/0/attachment/creation").asText());
+        LocalDate date = day.matches("\\d{4}-\\d\\d-\\d\\d") ? LocalDate.parse(day) : LocalDate.EPOCH;
+        return ReadingContext.of(Clock.fixed(date.atStartOfDay(ZoneOffset.UTC).toInstant(), ZoneOffset.UTC));
     }
 
     private static boolean isOrHasResultIn(ObjectNode entry, Set<String> paths) {

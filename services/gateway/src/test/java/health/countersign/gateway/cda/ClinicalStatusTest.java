@@ -24,6 +24,7 @@ import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.journal.MessageWarning;
+import health.countersign.gateway.write.Uncertainty;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -70,7 +71,7 @@ class ClinicalStatusTest {
         assertThat(ResourceReader.read(resource, TODAY).group() == Group.PAST)
                 .as("%s", resource)
                 .isEqualTo(group == Group.PAST);
-        assertThat(!EntryStatus.doubtOf(resource).isEmpty()).as("%s", resource).isEqualTo(doubtful);
+        assertThat(!Uncertainty.reason(resource).isEmpty()).as("%s", resource).isEqualTo(doubtful);
     }
 
     @ParameterizedTest
