@@ -50,13 +50,16 @@ class ReusedAddressTest extends NightlyExportFixture {
     void identicalEntryOfAnotherPatientWithTheSameUrlsIsNotAMove() {
         for (String patient : List.of(CLEO, DAGNY)) {
             send(A, List.of(post(EHR + "Patient/1", patient)));
-            String subject = driver.consortium().member(A).read(session -> new ResourceRepository(session)
-                    .findByIdentifier("Patient", patient.equals(CLEO) ? "urn:mrn|Cleo-7" : "urn:mrn|Dagny-7")
-                    .get(0)
-                    .globalReference());
+            String subject = driver.consortium()
+                    .member(A)
+                    .read(session -> new ResourceRepository(session)
+                            .findByIdentifier("Patient", patient.equals(CLEO) ? "urn:mrn|Cleo-7" : "urn:mrn|Dagny-7")
+                            .get(0)
+                            .globalReference());
             String later = statement(1, "Warfarin").replace(uuid(1), subject);
 
-            assertThat(send(A, List.of(post(EHR + "MedicationStatement/1", later)))).containsOnly(WRITTEN);
+            assertThat(send(A, List.of(post(EHR + "MedicationStatement/1", later))))
+                    .containsOnly(WRITTEN);
         }
 
         assertThat(drugsByPatient()).containsExactlyInAnyOrder("Cleo Warfarin", "Dagny Warfarin");
