@@ -8,8 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reading.ResultSeries;
 import health.countersign.fhir.reading.Severity;
+import health.countersign.fhir.reconcile.Reconciler;
+import health.countersign.fhir.reconcile.RecordEntry;
 import health.countersign.gateway.hl7v2.map.Hl7ToFhirTranslation;
 import health.countersign.gateway.hl7v2.map.SenderDefaults;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;
@@ -160,9 +161,18 @@ class VisibleFactsPropertyTest {
                 .filter(entry -> entry.path("resourceType").asText().equals("Observation"))
                 .filter(ResultStatus::isValid)
                 .toList();
-        Stream<JsonNode> critical = ResultSeries.group(results, result -> result, context).stream()
-                .filter(series -> series.severity() == Severity.CRITICAL)
-                .map(ResultSeries::latest);
+        List<RecordEntry<JsonNode>> entries = results.stream()
+                .map(result -> new RecordEntry<>(result, "card", "v", "author", result, context))
+                .toList();
+        Stream<JsonNode> critical = new Reconciler<>(
+                        type -> type.equals("Observation") ? entries : List.<RecordEntry<JsonNode>>of(),
+                        true,
+                        context.zone())
+                .results().stream()
+                        .flatMap(series -> series.latest().stream())
+                        .filter(line -> line.reading().severity() == Severity.CRITICAL)
+                        .flatMap(line -> line.members().stream()
+                                .map(member -> member.entry().item()));
         return Stream.concat(listed, critical).collect(Collectors.toMap(VisibleFactsPropertyTest::key, fact -> fact));
     }
 
