@@ -295,14 +295,15 @@ class Hl7v2IT {
             eventually(() -> assertThat(originalOfResult("23")).isEqualTo(cancellation));
             assertThat(all("23", "Observation", "status")).containsExactly("cancelled");
             assertThat(all("23", "DiagnosticReport", "status")).containsExactly("cancelled");
-            assertThat(allergies("23")).containsExactlyInAnyOrder("PEN active", "NUT inactive", "LTX active");
+            assertThat(allergies("23")).containsExactlyInAnyOrder("PEN active", "NUT active uncertain", "LTX active");
         }
     }
 
     private static List<String> allergies(String identifier) throws Exception {
         return resources(identifier, "AllergyIntolerance").stream()
                 .map(allergy -> allergy.at("/code/coding/0/code").asText() + " "
-                        + allergy.at("/clinicalStatus/coding/0/code").asText())
+                        + allergy.at("/clinicalStatus/coding/0/code").asText()
+                        + (allergy.path("extension").toString().contains("/uncertainty") ? " uncertain" : ""))
                 .toList();
     }
 
