@@ -88,7 +88,8 @@ export function factIdentity(resource, reading, context) {
   const written = isStated(concept) ? formatConcept(concept) : textOf(resource.medicationReference?.display);
   // The title of a compounded medication also has its ingredients.
   const name = isMeaningful(concept, normalize(written)) ? normalize(isMedication ? reading.title : written) : '';
-  const names = [name, normalize(textOf(codings[0]?.display))].filter((each) => isMeaningful(concept, each));
+  const display = normalize(textOf(codings[0]?.display));
+  const names = distinct([name, display !== name && isMeaningful(concept, display) && display]);
   const day = recordedTime(resource.occurrenceDateTime).day;
   const isComparable = resource.resourceType !== 'Immunization' || day.length === 10;
   return {

@@ -96,6 +96,7 @@ function groupOverlapping(ended) {
  * @type {(statements: Statement[]) => Statement[][]}
  */
 export function splitEpisodes(statements) {
+  if (statements.length === 1) return [statements];
   const [first] = byStart(statements.filter((each) => each.assertion.stance !== 'ended'));
   const isEarlier = (/** @type {Statement} */ each) => each.assertion.stance === 'ended' && (!first || isOverBefore(each, first));
   return [statements.filter((each) => !isEarlier(each)), ...groupOverlapping(statements.filter(isEarlier))].filter((each) => each.length > 0);

@@ -103,20 +103,22 @@ function combine(current, conflicts, labels) {
   };
 }
 
+/** @type {(role: Member['role']) => (statement: Statement) => Member} */
+const member = (role) => (statement) => ({ entry: statement.entry, reading: statement.reading, role, statement });
+
 /** @type {(statements: Statement[], decisions: import('./decisions.js').Decisions) => Line} */
 export function lineOf(statements, decisions) {
-  const superseded = findSuperseded(statements);
   const entries = statements.map((each) => each.entry);
+  const [settlement, separation] = [decisions.find('settled', entries), decisions.find('separated', entries)];
+  if (statements.length === 1 && !separation) return { reading: statements[0].reading, members: statements.map(member('current')), variants: [], conflicts: [], decisions: [] };
+  const superseded = findSuperseded(statements);
   const mostImportantFirst = byImportance(statements);
   const open = statements.filter((each) => !superseded.has(each)).sort(mostImportantFirst);
-  const [settlement, separation] = [decisions.find('settled', entries), decisions.find('separated', entries)];
   const upheld = open.filter((each) => !settlement?.overruled.has(versionName(each.entry)));
   const current = upheld.length > 0 ? upheld : open;
   const counted = new Set(current);
   const conflicts = findConflicts(current);
   const isSettled = current.length < open.length;
-  /** @type {(role: Member['role']) => (statement: Statement) => Member} */
-  const member = (role) => (statement) => ({ entry: statement.entry, reading: statement.reading, role, statement });
   const members = [
     ...current.map(member('current')),
     ...open.filter((each) => !counted.has(each)).map(member('overruled')),

@@ -35,17 +35,26 @@ function hasSupplyLeft(dispense, record) {
   return status === 'completed' && !isDeceased(patient) && endOf(whenHandedOver) + supply > now;
 }
 
-/** @type {(entry: Entry, reading: Reading, record: Entries, sources: import('./sources.js').SourceFinder) => Statement} */
-function statementOf(entry, reading, record, sources) {
-  const assertion = assertionOf(entry.resource, reading);
-  const source = sources.of(entry);
+/**
+ * Most facts have only one statement, so the assertion is read only if it is compared.
+ *
+ * @type {(entry: Entry, reading: Reading, record: Entries, source: import('./sources.js').Source) => Statement}
+ */
+function statementOf(entry, reading, record, source) {
+  /** @type {Statement['assertion'] | undefined} */
+  let assertion;
+  const readAssertion = () => {
+    const own = assertionOf(entry.resource, reading);
+    // A document is not an order, and knows of no later end.
+    return source.isDocument ? { ...own, isOrder: false, end: own.end.day ? own.end : source.time } : own;
+  };
   return {
     entry,
     reading,
     identity: factIdentity(entry.resource, reading, record.contextOf(entry)),
-    assertion: { ...assertion, isOrder: assertion.isOrder && !source.isDocument, end: assertion.end.day || !source.isDocument ? assertion.end : source.time },
     source,
-    time: source.time.day ? source.time : assertion.recorded,
+    get assertion() { return assertion ??= readAssertion(); },
+    get time() { return source.time.day ? source.time : this.assertion.recorded; },
   };
 }
 
@@ -84,5 +93,5 @@ export function statementsOf(types, record, sources) {
   /** @type {(entry: Entry) => Reading} */
   const read = (entry) => (entry.type === 'MedicationDispense' ? { ...withLabels(record.read(entry), [terms.dispensed]), group: 'uncertain' } : record.read(entry));
   return withReplacements(record.of(...types).filter((each) => each.type !== 'MedicationDispense' || hasSupplyLeft(each, record))
-    .map((entry) => statementOf(entry, read(entry), record, sources)), record);
+    .map((entry) => statementOf(entry, read(entry), record, sources.of(entry))), record);
 }
