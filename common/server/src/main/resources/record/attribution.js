@@ -1,20 +1,22 @@
 // Names the sources of an entry or of a reconciled line.
 
 import { distinct } from './reading/json.js';
+import { formatDate } from './reading/time.js';
 import { terms } from './reconcile/words.js';
 
 /** @typedef {import('./view.js').Entry} Entry */
 /** @typedef {import('./view.js').View} View */
 
 /**
- * Names the practice that stated an entry, and the member that signed it.
+ * Names the practice that stated an entry, the member that signed it, and the date of the document.
  *
  * @type {(entry: Entry, view: View) => string}
  */
 export function sourceName(entry, { record, consortium }) {
   const member = consortium.name(entry.author);
-  const { practice } = record.reconciled.sources.of(entry);
-  return practice && practice !== member ? terms.via(practice, member) : member;
+  const { practice, time, isDocument } = record.reconciled.sources.of(entry);
+  const name = practice && practice !== member ? terms.via(practice, member) : member;
+  return isDocument && time.day ? terms.inDocument(name, formatDate(time.day)) : name;
 }
 
 /**

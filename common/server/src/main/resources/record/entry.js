@@ -45,15 +45,17 @@ const details = (entry, view) => [el('div', { class: 'entry-details' }, view.rec
 /** Returns one entry of a line as it reads on its own. */
 const memberEntry = ({ entry, reading }) => ({ ...entry, reading });
 
+const roleLabel = ({ role }) => role !== 'current' && [el('span', { class: 'label' }, terms.roles[role]), ' '];
+
 /** Returns the entries of a line that disagree, or that have another dosage. */
-const variants = ({ line }, view) => line?.variants.length > 0 && el('ul', { class: 'variants' }, line.variants.map(memberEntry)
-  .map((each) => el('li', {}, `${sourceName(each, view)}: `, name(each, view), el('div', { class: 'entry-details' }, view.record.read(each).details.join(' · ')))));
+const variants = ({ line }, view) => line?.variants.length > 0 && el('ul', { class: 'variants' }, line.variants.map((member) => el('li', {},
+  roleLabel(member), `${sourceName(member.entry, view)}: `, name(memberEntry(member), view), el('div', { class: 'entry-details' }, member.reading.details.join(' · ')))));
 
 /** Returns a disclosure with every entry of a line, and with the decisions of clinicians about it. */
 function allEntries({ line }, view) {
   const row = (member) => {
     const entry = memberEntry(member);
-    return [member.role !== 'current' && [el('span', { class: 'label' }, terms.roles[member.role]), ' '], name(entry, view),
+    return [roleLabel(member), name(entry, view),
       el('span', { class: 'entry-actions' }, line.members.length > 1 && separateButton(entry, view)), details(entry, view), source(entry, view)];
   };
   return [

@@ -22,7 +22,7 @@ import { isDoubted } from './uncertainty.js';
  * @property {boolean} isRevocation whether the entry says that the fact no longer applies at all, and not only that one course is over
  * @property {import('./regimen.js').Measure[]} measures
  * @property {string} dosage the text of the dosage
- * @property {string} kind how a medication is applied, or the reactions of an allergy. One kind does not replace another.
+ * @property {string} kind how and when a medication is taken, or the reactions of an allergy. One kind does not replace another.
  */
 
 /** @type {(resource: Json, reading: Reading) => Assertion['stance']} */

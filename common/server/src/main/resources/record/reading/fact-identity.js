@@ -18,19 +18,28 @@ import { EXPOSURE_RISK, namingConcept, resolve } from './title.js';
 
 const RXNORM = 'http://www.nlm.nih.gov/research/umls/rxnorm';
 const CVX = 'http://hl7.org/fhir/sid/cvx';
+
+/** Senders of HL7 v2 commonly use this system for ICD-10-CM. */
+const ICD_10 = 'http://hl7.org/fhir/sid/icd-10';
+
 const SPECIFIC_SYSTEMS = [RXNORM, CVX, SNOMED];
 
 /** @type {Record<string, string>} */
-const ALIASES = { 'urn:oid:2.16.840.1.113883.6.88': RXNORM, 'urn:oid:2.16.840.1.113883.12.292': CVX };
+const ALIASES = { 'urn:oid:2.16.840.1.113883.6.88': RXNORM, 'urn:oid:2.16.840.1.113883.12.292': CVX, [ICD_10]: `${ICD_10}-cm` };
 
 /** Two organizations can use one local code for different things, so only public code systems count. */
-const PUBLIC_SYSTEM = /rxnorm|snomed|\/(cvx|icd|icpc|atc|ndc|pzn)|fdasis|dmd\.nhs/i;
+const PUBLIC_SYSTEM = /rxnorm|snomed|\/(cvx|icd|icpc|ndc|pzn)|fdasis|dmd\.nhs/i;
 
 /** Codes such as "Problem", "Drug allergy" and "unknown vaccine", which do not say which fact is meant. */
 const GENERIC_CODES = new Set([
   '55607006', '64572001', '404684003', '282291009', '409586006', '418799008', '74964007', '419199007', '416098002', '414285001', '418038007',
   '419511003', '59037007', '235719002', '420134006', '418471000', '609328004', '473011001', '105590001', '410942007', '373873005', '763158003',
 ].map((code) => `${SNOMED}|${code}`).concat(`${CVX}|998`, `${CVX}|999`));
+
+/** The codes of ICD for a status, an allergy or "other specified" cover different facts. */
+const CATEGORY_CODE = /\/icd[^|]*\|([ZV]|T78|T88|995|\w{3,}89?$)/i;
+
+const SIDE = /\b(left|right|bilateral|links|rechts|beidseits)\b/g;
 
 const GENERIC_NAME = /^(other|unknown|unspecified|none|n\/?a|see (note|comment)s?|((drug|food) )?allergy|problem|diagnosis|disease|medication|drug|vaccine)?$/;
 
@@ -62,7 +71,8 @@ const rank = (coding) => [...SPECIFIC_SYSTEMS, systemName(coding)].indexOf(syste
 
 /** @type {(concept: Json) => Json[]} */
 const specificCodings = (concept) => realCodings(concept)
-  .filter((each) => textOf(each.code) && PUBLIC_SYSTEM.test(systemName(each)) && !GENERIC_CODES.has(codeOf(each))).sort((one, other) => rank(one) - rank(other));
+  .filter((each) => textOf(each.code) && PUBLIC_SYSTEM.test(systemName(each)) && !GENERIC_CODES.has(codeOf(each)) && !CATEGORY_CODE.test(codeOf(each)))
+  .sort((one, other) => rank(one) - rank(other));
 
 /** @type {(concept: Json, name: string) => boolean} */
 const isMeaningful = (concept, name) => !GENERIC_NAME.test(name) && !realCodings(concept)
@@ -95,6 +105,6 @@ export function factIdentity(resource, reading, context) {
   return {
     codes: isComparable ? distinct(codings.map(codeOf)) : [],
     names: isComparable ? distinct(isMedication ? names.map(drugName) : names) : [],
-    qualifier: join('|', [day, normalize(formatConcepts(resource.bodySite)), ...sides(resource), ...modifiers(resource), reading.group === 'absent' && 'absent']),
+    qualifier: join('|', [day, normalize(formatConcepts(resource.bodySite)), ...sides(resource), ...name.match(SIDE) ?? [], ...modifiers(resource), reading.group === 'absent' && 'absent']),
   };
 }

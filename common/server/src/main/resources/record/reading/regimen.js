@@ -18,6 +18,7 @@ import { DAY_MILLIS } from './time.js';
 const MILLIGRAMS = { g: 1000, mg: 1, mcg: 0.001, ug: 0.001, µg: 0.001 };
 
 const COUNT = /^(|1|tbl|tabs?|tablets?|caps?|capsules?|doses?)$/;
+const NUMBER_OF_TABLETS = /\b\d{1,2}(\.\d{1,2})? (tab|cap)[a-z]*/g;
 const COUNT_IN_TEXT = /(?<![\w.,/-])(\d{1,2}(?:\.\d{1,2})?) (?:tab|cap)/;
 
 /**
@@ -91,10 +92,12 @@ export const measures = (dosages, title) => (dosages.length > 0 ? dosages : [{}]
 ]);
 
 /**
- * Returns how a medication is applied. A patient can take one drug in several such ways at the same time.
+ * Returns how and when a medication is taken, whatever the amount. A patient can take one drug in several such ways at the same time.
  *
  * @type {(dosages: Json[]) => string}
  */
 export const application = (dosages) => distinct(dosages.flatMap((dosage) => [
   routeOf(dosage.route), normalize(formatConcept(dosage.site)), (dosage.asNeededBoolean === true || dosage.asNeededCodeableConcept) && 'as needed',
+  ...['when', 'timeOfDay', 'dayOfWeek'].flatMap((element) => many(dosage.timing?.repeat?.[element]).map(textOf)),
+  normalize(normalize(textOf(dosage.text)).replace(STRENGTH, '').replace(NUMBER_OF_TABLETS, '')),
 ])).sort().join('|');

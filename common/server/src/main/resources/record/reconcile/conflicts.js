@@ -26,6 +26,9 @@ function differences(groups) {
   return groupBy(values, ({ aspect, unit }) => `${aspect}|${unit}`).filter((all) => all.some((each) => each.value !== all[0].value)).map(([{ aspect }]) => aspect);
 }
 
+/** @type {(one: Statement, other: Statement) => boolean} */
+export const agree = (one, other) => differences([[one], [other]]).length === 0;
+
 /**
  * An end applies to an earlier statement only if both describe the same course. An order is not ended by another order.
  *
@@ -34,7 +37,7 @@ function differences(groups) {
 function ends(later, earlier) {
   const [one, other] = [later.assertion, earlier.assertion];
   const isSameCourse = one.isRevocation || !(isAfter(one.start, other.start) || isAfter(other.start, one.start));
-  return isSameCourse && !(one.isOrder && other.isOrder) && (!one.kind || !other.kind || one.kind === other.kind) && differences([[later], [earlier]]).length === 0;
+  return isSameCourse && !(one.isOrder && other.isOrder) && (!one.kind || !other.kind || one.kind === other.kind) && agree(later, earlier);
 }
 
 /**
@@ -44,12 +47,12 @@ function ends(later, earlier) {
  */
 function supersedes(later, earlier) {
   const [one, other] = [later.assertion, earlier.assertion];
-  const isSame = () => differences([[later], [earlier]]).length === 0;
+  const isSame = () => agree(later, earlier);
   // A dose change can list the old dose as ended in the same document.
   if (!isAfter(later.time, earlier.time)) return other.stance === 'ended' && !isDenial(later) && !isAfter(earlier.time, later.time) && !isSame();
   if (other.stance === 'ended') return true;
   if (one.stance === 'ended') return ends(later, earlier);
-  if (other.kind && one.kind !== other.kind) return false;
+  if (one.kind !== other.kind && (other.kind || !isSame())) return false;
   if (one.stance === 'doubtful') return other.stance === 'doubtful' && isSame();
   return !other.isOrder || (one.stance === 'applies' && isSame());
 }

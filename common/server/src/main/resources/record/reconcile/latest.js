@@ -58,12 +58,13 @@ function hasCollectionTime(result) {
 }
 
 /**
- * A remark such as "hemolyzed" does not displace a number.
+ * A remark such as "hemolyzed" does not displace a number. Cultures are drawn in sets, of which one can stay sterile.
  *
  * @type {(later: Result, result: Result) => boolean}
  */
 function displaces(later, result) {
   const end = resourceOf(result).effectivePeriod?.end;
+  if (isCulture(resourceOf(result)) && !(Date.parse(later.time.day) - Date.parse(result.time.day) > DAY_MILLIS)) return false;
   return isAfter(later.time, end ? recordedTime(end) : result.time) && isAfter(later.time, result.time)
     && (hasCollectionTime(later) || !hasCollectionTime(result)) && (isNumeric(resourceOf(later)) || !isNumeric(resourceOf(result)));
 }

@@ -4,7 +4,7 @@ import { confidentiality } from '../consent-terms.js';
 import { normalize } from '../reading/fact-identity.js';
 import { distinct } from '../reading/json.js';
 import { oldestFirst } from '../reading/recorded-time.js';
-import { findConflicts, findSuperseded } from './conflicts.js';
+import { agree, findConflicts, findSuperseded } from './conflicts.js';
 import { entryName, groupBy, versionName } from './entries.js';
 import { terms } from './words.js';
 
@@ -81,6 +81,14 @@ function variantsOf(current, hasConflict) {
 }
 
 /**
+ * Returns the newest superseded statement with another dose. Nothing has ended it, so a clinician must still see it.
+ *
+ * @type {(superseded: Statement[], lead: Statement) => Statement[]}
+ */
+const previousDose = (superseded, lead) => superseded.filter((each) => lead.assertion.stance !== 'ended' && each.assertion.stance !== 'ended' && !agree(lead, each))
+  .sort((one, other) => oldestFirst(other.time, one.time) || (entryName(one.entry) < entryName(other.entry) ? -1 : 1)).slice(0, 1);
+
+/**
  * No name, reaction or note of a statement that counts is left out.
  *
  * @type {(current: Statement[], conflicts: Line['conflicts'], labels: unknown[]) => Reading}
@@ -127,7 +135,7 @@ export function lineOf(statements, decisions) {
   return {
     reading: combine(current, conflicts, [isSettled && conflicts.length === 0 && terms.settled, ...commonLabels(members.map((each) => each.entry), separation)]),
     members,
-    variants: variantsOf(current, conflicts.length > 0).map(member('current')),
+    variants: [...variantsOf(current, conflicts.length > 0).map(member('current')), ...previousDose([...superseded], current[0]).map(member('earlier'))],
     conflicts,
     decisions: [isSettled ? settlement : undefined, separation].flatMap((each) => each?.entry ?? []),
   };

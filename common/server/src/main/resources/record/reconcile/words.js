@@ -22,6 +22,7 @@ const en = {
   specimen: phrase('specimen: '),
   organism: phrase('organism: '),
   via: (/** @type {string} */ practice, /** @type {string} */ member) => `${practice} via ${member}`,
+  inDocument: (/** @type {string} */ source, /** @type {string} */ day) => `${source} (document of ${day})`,
 
   roles: { earlier: 'earlier statement', overruled: 'overruled' },
   allEntries: (/** @type {number} */ count) => `All ${count} entries`,
@@ -51,6 +52,7 @@ const de = {
   specimen: phrase('Material: '),
   organism: phrase('Erreger: '),
   via: (practice, member) => `${practice} über ${member}`,
+  inDocument: (source, day) => `${source} (Dokument vom ${day})`,
 
   roles: { earlier: 'frühere Angabe', overruled: 'verworfen' },
   allEntries: (count) => `Alle ${count} Einträge`,

@@ -121,7 +121,8 @@ final class SummarySectionSelector {
 
     private Selected describe(Line<CurrentResourceVersion> line) {
         String variants = line.variants().stream()
-                .map(member -> " [" + sourceName(member.entry()) + ": " + text(member.reading()) + "]")
+                .map(member ->
+                        " [" + sourceName(member.entry()) + member.roleSuffix() + ": " + text(member.reading()) + "]")
                 .collect(Collectors.joining());
         return new Selected(
                 line.reading(),

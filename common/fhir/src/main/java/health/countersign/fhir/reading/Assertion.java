@@ -23,7 +23,7 @@ import java.util.stream.DoubleStream;
  * @param isOrder whether the entry is a prescription, which stays in force until it is ended
  * @param isRevocation whether the fact no longer applies at all, as opposed to one course being over
  * @param dosage the text of the dosage
- * @param kind how a medication is applied, or the reactions of an allergy. One kind does not replace another.
+ * @param kind how and when a medication is taken, or the reactions of an allergy. No kind replaces another.
  */
 public record Assertion(
         Stance stance,

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,15 +45,19 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
 
     private static final String RXNORM = "http://www.nlm.nih.gov/research/umls/rxnorm";
     private static final String CVX = "http://hl7.org/fhir/sid/cvx";
+
+    /** Senders of HL7 v2 commonly use this system for ICD-10-CM. */
+    private static final String ICD_10 = "http://hl7.org/fhir/sid/icd-10";
+
     private static final String EXPOSURE_RISK =
             "http://hl7.org/fhir/StructureDefinition/allergyintolerance-substanceExposureRisk";
     private static final List<String> SPECIFIC_SYSTEMS = List.of(RXNORM, CVX, SNOMED);
-    private static final Map<String, String> ALIASES =
-            Map.of("urn:oid:2.16.840.1.113883.6.88", RXNORM, "urn:oid:2.16.840.1.113883.12.292", CVX);
+    private static final Map<String, String> ALIASES = Map.of(
+            "urn:oid:2.16.840.1.113883.6.88", RXNORM, "urn:oid:2.16.840.1.113883.12.292", CVX, ICD_10, ICD_10 + "-cm");
 
     /** Two organizations can use one local code for different things, so only public code systems count. */
     private static final Pattern PUBLIC_SYSTEM =
-            Pattern.compile("(?i)rxnorm|snomed|/(cvx|icd|icpc|atc|ndc|pzn)|fdasis|dmd\\.nhs");
+            Pattern.compile("(?i)rxnorm|snomed|/(cvx|icd|icpc|ndc|pzn)|fdasis|dmd\\.nhs");
 
     /** Codes such as "Problem", "Drug allergy" and "unknown vaccine", which do not say which fact is meant. */
     private static final Set<String> GENERIC_CODES = Stream.concat(
@@ -82,6 +87,11 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
                             .map(code -> SNOMED + "|" + code),
                     Stream.of(CVX + "|998", CVX + "|999"))
             .collect(Collectors.toUnmodifiableSet());
+
+    /** The codes of ICD for a status, an allergy or "other specified" cover different facts. */
+    private static final Pattern CATEGORY_CODE = Pattern.compile("(?i)/icd[^|]*\\|([ZV]|T78|T88|995|\\w{3,}89?$)");
+
+    private static final Pattern SIDE = Pattern.compile("\\b(left|right|bilateral|links|rechts|beidseits)\\b");
 
     private static final Pattern GENERIC_NAME = Pattern.compile("(other|unknown|unspecified|none|n/?a"
             + "|see (note|comment)s?|((drug|food) )?allergy|problem|diagnosis|disease|medication|drug|vaccine)?");
@@ -116,6 +126,7 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
                 day.day(),
                 normalize(formatConcepts(resource.path("bodySite"))),
                 join("|", concat(StatusReader.sides(resource), StatusReader.modifiers(resource))),
+                SIDE.matcher(name).results().map(MatchResult::group).collect(Collectors.joining("|")),
                 when(reading.group() == Group.ABSENT, "absent"));
         return type.equals("Immunization") && !day.hasDay()
                 ? new FactIdentity(List.of(), List.of(), qualifier)
@@ -176,7 +187,8 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
         return realCodings(concept).stream()
                 .filter(coding -> !text(coding, "code").isEmpty()
                         && PUBLIC_SYSTEM.matcher(systemName(coding)).find()
-                        && !GENERIC_CODES.contains(codeOf(coding)))
+                        && !GENERIC_CODES.contains(codeOf(coding))
+                        && !CATEGORY_CODE.matcher(codeOf(coding)).find())
                 .sorted(Comparator.comparing(coding ->
                         concat(SPECIFIC_SYSTEMS, List.of(systemName(coding))).indexOf(systemName(coding))))
                 .toList();

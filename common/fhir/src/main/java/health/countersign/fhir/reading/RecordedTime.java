@@ -3,6 +3,7 @@ package health.countersign.fhir.reading;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -51,6 +52,13 @@ public record RecordedTime(String day, Optional<Instant> instant) {
         }
         int length = Math.min(day.length(), other.day.length());
         return day.substring(0, length).compareTo(other.day.substring(0, length)) > 0;
+    }
+
+    /** Returns the number of days between the first recorded days of two known dates. */
+    public long daysAfter(RecordedTime other) {
+        return ChronoUnit.DAYS.between(
+                FhirDate.parse(other.day).orElseThrow().recorded(),
+                FhirDate.parse(day).orElseThrow().recorded());
     }
 
     /** Returns whether the recorded day begins after an instant. */

@@ -36,6 +36,7 @@ final class RegimenReader {
     private static final Pattern COUNT = Pattern.compile("(1|tbl|tabs?|tablets?|caps?|capsules?|doses?)?");
     private static final Pattern COUNT_IN_TEXT =
             Pattern.compile("(?<![\\w.,/-])(\\d{1,2}(?:\\.\\d{1,2})?) (?:tab|cap)");
+    private static final Pattern NUMBER_OF_TABLETS = Pattern.compile("\\b\\d{1,2}(\\.\\d{1,2})? (tab|cap)[a-z]*");
     private static final Pattern NUMBER = Pattern.compile("\\d+\\.?\\d*");
 
     /** The routes by their names, and by their codes in SNOMED CT, the NCI Thesaurus and HL7. */
@@ -78,17 +79,33 @@ final class RegimenReader {
         return List.copyOf(measures);
     }
 
-    /** Returns how a medication is applied. A patient can take one drug in several such ways at the same time. */
+    /**
+     * Returns how and when a medication is taken, whatever the amount. A patient can take one drug in several such ways
+     * at the same time.
+     */
     static String application(List<JsonNode> dosages) {
         return dosages.stream()
-                .flatMap(dosage -> Stream.of(
-                        routeOf(dosage.path("route")),
-                        FactIdentity.normalize(formatConcept(dosage.path("site"))),
-                        when(isTrue(dosage, "asNeededBoolean") || has(dosage, "asNeededCodeableConcept"), "as needed")))
+                .flatMap(dosage -> Stream.concat(
+                        Stream.of(
+                                routeOf(dosage.path("route")),
+                                FactIdentity.normalize(formatConcept(dosage.path("site"))),
+                                when(
+                                        isTrue(dosage, "asNeededBoolean") || has(dosage, "asNeededCodeableConcept"),
+                                        "as needed"),
+                                withoutAmounts(FactIdentity.normalize(text(dosage, "text")))),
+                        Stream.of("when", "timeOfDay", "dayOfWeek")
+                                .flatMap(element -> many(dosage, "timing", "repeat", element).stream())
+                                .map(FhirJson::text)))
                 .filter(part -> !part.isEmpty())
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining("|"));
+    }
+
+    private static String withoutAmounts(String wording) {
+        return FactIdentity.normalize(NUMBER_OF_TABLETS
+                .matcher(FactIdentity.STRENGTH.matcher(wording).replaceAll(""))
+                .replaceAll(""));
     }
 
     /**

@@ -90,10 +90,11 @@ final class LatestResultSelector {
                         || (stage == Stage.CORRECTED && issued(correction).isAfter(issued(result)));
     }
 
-    /** A remark such as "hemolyzed" does not displace a number. */
+    /** A remark such as "hemolyzed" does not displace a number. Of a set of cultures, one can stay sterile. */
     private static boolean displaces(Measurement<?> later, Measurement<?> result) {
         RecordedTime end = result.entry().time(text(result.resource(), "effectivePeriod", "end"));
         return later.time().isAfter(result.time())
+                && (!TestIdentity.isCulture(result.resource()) || later.time().daysAfter(result.time()) > 1)
                 && later.time().isAfter(end.orElse(result.time()))
                 && (hasCollectionTime(later) || !hasCollectionTime(result))
                 && (TestIdentity.isNumeric(later.resource()) || !TestIdentity.isNumeric(result.resource()));

@@ -5,6 +5,7 @@ import static health.countersign.fhir.reading.Texts.when;
 
 import health.countersign.fhir.reading.Reading;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * One clinical fact with all of the entries that state it.
@@ -25,7 +26,12 @@ public record Line<T>(Reading reading, List<Member<T>> members, List<Member<T>> 
     }
 
     /** One entry of a line. */
-    public record Member<T>(RecordEntry<T> entry, Reading reading, Source source, Role role) {}
+    public record Member<T>(RecordEntry<T> entry, Reading reading, Source source, Role role) {
+        /** Returns the role as a suffix such as " (earlier)", or an empty string if the entry still counts. */
+        public String roleSuffix() {
+            return when(role != Role.CURRENT, " (" + role.name().toLowerCase(Locale.ROOT) + ")");
+        }
+    }
 
     /** Returns the entry that the line shows. */
     public T lead() {

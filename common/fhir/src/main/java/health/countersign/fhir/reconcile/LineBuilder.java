@@ -50,7 +50,11 @@ final class LineBuilder {
         return new Line<>(
                 combine(current, conflicts, concat(List.of(settled), Line.commonLabels(members, decisions))),
                 members,
-                membersOf(variantsOf(current, !conflicts.isEmpty()), Line.Role.CURRENT));
+                concat(
+                        membersOf(variantsOf(current, !conflicts.isEmpty()), Line.Role.CURRENT),
+                        membersOf(
+                                previousDose(byRole.getOrDefault(Line.Role.EARLIER, List.of()), current.get(0)),
+                                Line.Role.EARLIER)));
     }
 
     /** Returns the order of a line's statements. The name that most of them use is preferred. */
@@ -108,6 +112,18 @@ final class LineBuilder {
                 .filter(each -> lead.stance() != Assertion.Stance.ENDED
                         && (!each.assertion().dosage().isEmpty()
                                 || !lead.measures().containsAll(each.assertion().measures())))
+                .toList();
+    }
+
+    /** Returns the newest superseded statement with another dose. Nothing has ended it, so it must still be seen. */
+    private static <T> List<Statement<T>> previousDose(List<Statement<T>> superseded, Statement<T> lead) {
+        return superseded.stream()
+                .filter(each -> !lead.is(Assertion.Stance.ENDED)
+                        && !each.is(Assertion.Stance.ENDED)
+                        && !StatementComparator.agree(lead, each))
+                .sorted(Comparator.comparing(Statement<T>::time, RecordedTime.OLDEST_FIRST.reversed())
+                        .thenComparing(each -> each.entry().name()))
+                .limit(1)
                 .toList();
     }
 

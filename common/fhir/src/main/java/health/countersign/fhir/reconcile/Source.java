@@ -1,5 +1,6 @@
 package health.countersign.fhir.reconcile;
 
+import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.RecordedTime;
 
 /**
@@ -13,6 +14,7 @@ import health.countersign.fhir.reading.RecordedTime;
 public record Source(String key, String practice, RecordedTime time, boolean isDocument) {
     /** Names the source for a clinician, given the name of the member that signed the entry. */
     public String describe(String member) {
-        return practice.isEmpty() || practice.equals(member) ? member : practice + " via " + member;
+        String name = practice.isEmpty() || practice.equals(member) ? member : practice + " via " + member;
+        return isDocument && time.isKnown() ? name + " (document of " + ClinicalTime.formatDay(time.day()) + ")" : name;
     }
 }

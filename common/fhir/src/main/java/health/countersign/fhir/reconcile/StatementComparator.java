@@ -69,7 +69,7 @@ final class StatementComparator {
                     || (ends(later.assertion(), earlier.assertion()) && agree(later, earlier));
         }
         String kind = earlier.assertion().kind();
-        if (!kind.isEmpty() && !kind.equals(later.assertion().kind())) {
+        if (!kind.equals(later.assertion().kind()) && (!kind.isEmpty() || !agree(later, earlier))) {
             return false;
         }
         return later.is(Assertion.Stance.DOUBTFUL)
@@ -86,7 +86,8 @@ final class StatementComparator {
                 && distinct(later.kind(), earlier.kind()).size() < 2;
     }
 
-    private static <T> boolean agree(Statement<T> one, Statement<T> other) {
+    /** Returns whether two statements do not differ in dose, frequency or route. */
+    static <T> boolean agree(Statement<T> one, Statement<T> other) {
         return differences(List.of(List.of(one), List.of(other))).isEmpty();
     }
 

@@ -7,7 +7,6 @@ import static health.countersign.fhir.reading.Texts.when;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.reconcile.Line;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -60,10 +59,10 @@ record SectionWriter(PatientChart chart, TwoColumnLayout layout, boolean showAll
     private void writeMembers(Line<JsonNode> line) {
         for (Line.Member<JsonNode> member : showAll && line.members().size() > 1 ? line.members() : line.variants()) {
             ChartEntry entry = ChartEntry.of(member);
-            String role = when(
-                    member.role() != Line.Role.CURRENT,
-                    " (" + member.role().name().toLowerCase(Locale.ROOT) + ")");
-            layout.row("", "- " + chart.sourceName(entry) + role + ": " + join(" · ", entry.title(), entry.summary()));
+            layout.row(
+                    "",
+                    "- " + chart.sourceName(entry) + member.roleSuffix() + ": "
+                            + join(" · ", entry.title(), entry.summary()));
         }
     }
 
