@@ -30,6 +30,9 @@ final class AbsenceWording {
             route severity start status substance system test type value""");
     private static final int MIN_COLUMNS = 3;
 
+    /** "Allergic to an unknown drug" states a fact, unlike "Allergies unknown". */
+    private static final Pattern UNNAMED_FACT = Pattern.compile("\\b(to|takes|taking|on|an) unknown\\b");
+
     private static final Pattern SENTENCE_END = Pattern.compile("[.;\\n\\t]");
     private static final Pattern WORD_END = Pattern.compile("[^\\p{L}\\p{N}]+");
 
@@ -59,6 +62,7 @@ final class AbsenceWording {
 
     private static boolean isDenial(String sentence) {
         return split(sentence.split(",", 2)[0]).anyMatch(DENIALS::contains)
+                && !UNNAMED_FACT.matcher(sentence).find()
                 && split(sentence).allMatch(word -> DENIALS.contains(word) || NEUTRAL.contains(word));
     }
 

@@ -2,7 +2,6 @@ package health.countersign.gateway.cda;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Decides whether an allergy or a problem has ended. Some systems mark every concern as completed, or repeat the onset
@@ -78,12 +77,14 @@ final class ConcernStatusReader {
         if (hasPassed(end)) {
             return EntryStatus.doubtful(ACTIVE, EntryStatus.SAME_START_AND_END);
         }
+        if (concern.equals("suspended")) {
+            return EntryStatus.doubtful(ACTIVE, "The document marks it as suspended, but does not call it ended.");
+        }
         return EntryStatus.doubtful(ACTIVE, concern.equals("completed") && end.isEmpty() ? EntryStatus.NO_END : "");
     }
 
     private boolean isConcernClosed() {
-        return Set.of("suspended", "aborted").contains(concern)
-                || (concern.equals("completed") && hasEnded(statement.wrapper()));
+        return concern.equals("aborted") || (concern.equals("completed") && hasEnded(statement.wrapper()));
     }
 
     /** Returns whether an act has an end that has passed. An end on the day of its start is only a point in time. */

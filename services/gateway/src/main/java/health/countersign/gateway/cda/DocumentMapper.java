@@ -39,13 +39,14 @@ record DocumentMapper(CdaTypeMapper types, CdaElement root, String organization)
 
     /**
      * Returns a Reference with the identifier and the name of the organization that maintains the document. The
-     * author's organization supplies what the custodian lacks, unless the two are different organizations.
+     * author's organization stands in for a missing custodian, and names one that has only an identifier. A named
+     * custodian takes no identifier from it, because the source of its documents would then vary with their authors.
      */
     ObjectNode custodian() {
         ObjectNode custodian = declaredCustodian();
         root.all("author/assignedAuthor/representedOrganization")
                 .map(DocumentMapper::reference)
-                .filter(author -> !author.isEmpty() && !differ(custodian, author))
+                .filter(author -> !author.isEmpty() && !custodian.has("display"))
                 .findFirst()
                 .ifPresent(author ->
                         author.properties().forEach(field -> custodian.putIfAbsent(field.getKey(), field.getValue())));
@@ -55,11 +56,6 @@ record DocumentMapper(CdaTypeMapper types, CdaElement root, String organization)
     /** Returns the custodian as the header states it, and as release 0.4.0 stored it. */
     ObjectNode declaredCustodian() {
         return reference(root.first("custodian/assignedCustodian/representedCustodianOrganization"));
-    }
-
-    /** A custodian with only an identifier takes any author's name, which is more use to a reader than none. */
-    private static boolean differ(ObjectNode custodian, ObjectNode author) {
-        return custodian.has("display") && !custodian.path("display").equals(author.path("display"));
     }
 
     private static ObjectNode reference(CdaElement organization) {

@@ -237,7 +237,7 @@ record DocumentWriter(Vertx vertx, FhirServer fhir, CdaTranslation translation, 
             EntryOwnership.writeChecksum(entry);
         }
         for (ObjectNode entry : omitted.essential()) {
-            EntryOwnership.writeChecksum(EntryStatus.withDoubt(entry, OmittedEntries.DOUBT));
+            EntryOwnership.writeChecksum(OmittedEntries.markAsOmitted(entry));
             changed.add(entry);
         }
         replaced.stream()

@@ -1,7 +1,9 @@
 package health.countersign.gateway.cda;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
 record NarrativeRow(String text, Wording heading) {
     static final NarrativeRow NONE = new NarrativeRow("", Wording.SILENT);
 
+    private static final Pattern WHITESPACE = Pattern.compile("[\\s\\h]+");
     private static final Pattern PHRASE_END = Pattern.compile("[\\t\\n,;:()\\[\\]|]|\\s[-–—]+\\s|\\.(?=\\s|$)");
     private static final Pattern CURRENT = Pattern.compile("(status |currently |still )?"
             + "(active|current|ongoing|continued?|continuing|taking)( (since|as of) .*)?"
@@ -37,10 +40,24 @@ record NarrativeRow(String text, Wording heading) {
         if (phrases().anyMatch(CURRENT.asMatchPredicate())) {
             return Wording.CURRENT;
         }
-        // Only a whole cell ends an entry, because "rash, resolved" describes a reaction and not the allergy.
-        Stream<String> cells =
-                text.contains("\t") ? Stream.of(text.split("\t", -1)).map(NarrativeRow::normalize) : phrases();
-        return cells.anyMatch(ENDED.asMatchPredicate()) ? Wording.ENDED : heading;
+        return isCalledEnded() ? Wording.ENDED : heading;
+    }
+
+    /**
+     * Only a whole cell, a labeled status or the one remark after a name ends an entry. In "Latex: rash, resolved" and
+     * "Takes apixaban. Warfarin: stopped", the word is about something else.
+     */
+    private boolean isCalledEnded() {
+        if (text.contains("\t")) {
+            return Stream.of(text.split("\t", -1)).map(NarrativeRow::normalize).anyMatch(ENDED.asMatchPredicate());
+        }
+        List<String> phrases = phrases().filter(phrase -> !phrase.isEmpty()).toList();
+        boolean hasOneRemark = phrases.size() == 2 && !text.contains(",");
+        return IntStream.range(1, phrases.size())
+                .filter(i -> hasOneRemark
+                        || phrases.get(i).startsWith("status")
+                        || phrases.get(i - 1).equals("status"))
+                .anyMatch(i -> ENDED.matcher(phrases.get(i)).matches());
     }
 
     /** Returns whether the row itself calls a fact current and has no denial, so that it contradicts a negation. */
@@ -55,6 +72,6 @@ record NarrativeRow(String text, Wording heading) {
     }
 
     static String normalize(String text) {
-        return text.replaceAll("[\\s\\h]+", " ").strip().toLowerCase(Locale.ROOT);
+        return WHITESPACE.matcher(text).replaceAll(" ").strip().toLowerCase(Locale.ROOT);
     }
 }

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.reading.Alerts;
 import health.countersign.fhir.reading.Group;
+import health.countersign.fhir.reading.PregnancyStatus;
 import health.countersign.fhir.reading.Reading;
 import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.reading.Severity;
 import health.countersign.gateway.write.EntryOwnership;
+import health.countersign.gateway.write.FhirJsonBuilder;
 import health.countersign.gateway.write.Uncertainty;
 import java.time.Clock;
 import java.time.LocalDate;
@@ -32,7 +34,7 @@ record OmittedEntries(
         List<ObjectNode> corrected,
         List<ObjectNode> uncertain,
         List<ObjectNode> essential) {
-    static final String DOUBT = "A newer version of its document no longer lists it, but does not say why.";
+    private static final String DOUBT = "A newer version of its document no longer lists it, but does not say why.";
 
     /** Sorts the omitted entries. The ownership rule is the one that also applies to HL7 v2 results. */
     static OmittedEntries of(
@@ -52,11 +54,16 @@ record OmittedEntries(
                 entries.uncertain.add(entry);
             } else if (!isOrHasResultIn(entry, essential)) {
                 entries.retractable.add(entry);
-            } else if (!Uncertainty.reason(entry).equals(DOUBT)) {
+            } else if (!Uncertainty.reason(entry).endsWith(DOUBT)) {
                 entries.essential.add(entry);
             }
         }
         return entries;
+    }
+
+    /** Marks an entry as omitted. An earlier doubt stays, because it can be the only place that names an end. */
+    static ObjectNode markAsOmitted(ObjectNode entry) {
+        return EntryStatus.withDoubt(entry, FhirJsonBuilder.joined(" ", Uncertainty.reason(entry), DOUBT));
     }
 
     /** Reads entries on the day of the new version. Without such a day, no end of an entry has passed. */
@@ -76,12 +83,15 @@ record OmittedEntries(
     private static boolean isEssential(ObjectNode entry, ReadingContext context) {
         Reading reading = ResourceReader.read(entry, context);
         return switch (entry.path("resourceType").asText()) {
-            case "AllergyIntolerance", "MedicationRequest", "MedicationStatement" ->
+            case "AllergyIntolerance", "Condition", "MedicationRequest", "MedicationStatement" ->
                 reading.group() == Group.CURRENT
                         || (reading.group() == Group.UNCERTAIN
                                 && !entry.path("status").asText().equals("not-taken"));
             case "Device" -> StoredEntryMatcher.isCurrent(entry);
-            case "Observation" -> reading.severity() == Severity.CRITICAL || Alerts.isAlert(entry, context);
+            case "Observation" ->
+                reading.severity() == Severity.CRITICAL
+                        || Alerts.isAlert(entry, context)
+                        || new PregnancyStatus(List.of(), context).isCurrent(entry);
             default -> false;
         };
     }

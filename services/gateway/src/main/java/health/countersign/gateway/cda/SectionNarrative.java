@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,23 +30,41 @@ final class SectionNarrative {
     private static final Pattern WORD_END = Pattern.compile("[^\\p{L}\\p{N}]+");
     private static final Pattern HEADING = Pattern.compile("(?:(active|current)|(resolved|inactive|discontinued)|\\w+)"
             + " (?:\\w+ )?(?:concerns|problems|conditions|diagnoses|medications|prescriptions|allergies):?");
+    /** Matches a line that may be a heading in other words, such as "Medications at discharge" or "Continue:". */
+    private static final Pattern OTHER_HEADING = Pattern.compile(":$|^(active|current|ongoing|continue|new)\\b"
+            + "|\\b(concerns|problems|conditions|diagnoses|medications|prescriptions|allergies|list)\\b");
+
     private static final Set<String> CONTAINERS = Set.of("text", "table", "tbody", "list");
 
     private final CdaElement text;
     private final NavigableMap<Integer, NarrativeRow> rowsByOffset = new TreeMap<>();
-    private final Map<String, List<NarrativeRow>> rowsByWord = new HashMap<>();
-    private final Map<NarrativeRow, String> normalized = new HashMap<>();
+    private final Map<String, List<IndexedRow>> rowsByWord = new HashMap<>();
     private final String content;
     private final boolean absence;
+
+    /** A row with the results of its analysis, because each entry of the section may look at it. */
+    private record IndexedRow(NarrativeRow row, String normalized, Set<String> phrases, NarrativeRow.Wording wording) {}
 
     SectionNarrative(CdaElement section) {
         text = section.first("text");
         NarrativeRow.Wording heading = NarrativeRow.Wording.SILENT;
+        NavigableSet<Integer> blockEnds = text.children().stream()
+                .filter(block -> CONTAINERS.contains(block.name()))
+                .map(block -> block.start() + block.length())
+                .collect(Collectors.toCollection(TreeSet::new));
         int offset = text.start();
+        int headingOffset = offset;
         for (String line : text.lines().split("\n", -1)) {
+            Integer blockEnd = blockEnds.higher(headingOffset);
+            if (heading == NarrativeRow.Wording.ENDED
+                    && ((blockEnd != null && blockEnd <= offset) || mayBeHeading(line))) {
+                // A heading ends only the entries of its own table or list.
+                heading = NarrativeRow.Wording.SILENT;
+            }
             Matcher matcher = HEADING.matcher(NarrativeRow.normalize(line));
             if (matcher.matches()) {
                 heading = headingOf(matcher);
+                headingOffset = offset + line.length() - 1;
             } else if (!line.isBlank() && line.length() <= MAX_ROW_LENGTH) {
                 index(offset, new NarrativeRow(line, heading));
             }
@@ -52,6 +72,11 @@ final class SectionNarrative {
         }
         content = withoutHeaders(text);
         absence = AbsenceWording.matches(content);
+    }
+
+    private static boolean mayBeHeading(String line) {
+        return !line.strip().contains("\t")
+                && OTHER_HEADING.matcher(NarrativeRow.normalize(line)).find();
     }
 
     private static NarrativeRow.Wording headingOf(Matcher heading) {
@@ -63,12 +88,13 @@ final class SectionNarrative {
 
     private void index(int offset, NarrativeRow row) {
         rowsByOffset.put(offset, row);
-        normalized.put(row, NarrativeRow.normalize(row.text()));
+        IndexedRow indexed = new IndexedRow(
+                row, NarrativeRow.normalize(row.text()), row.phrases().collect(Collectors.toSet()), row.wording());
         words(row.text())
                 .distinct()
                 .forEach(word -> rowsByWord
                         .computeIfAbsent(word, key -> new ArrayList<>())
-                        .add(row));
+                        .add(indexed));
     }
 
     private static String withoutHeaders(CdaElement text) {
@@ -133,23 +159,23 @@ final class SectionNarrative {
      */
     Optional<NarrativeRow> find(String name, String year) {
         String wanted = NarrativeRow.normalize(name);
-        List<NarrativeRow> rows = words(wanted)
+        List<IndexedRow> rows = words(wanted)
                 .map(word -> rowsByWord.getOrDefault(word, List.of()))
                 .min(Comparator.comparing(List::size))
                 .filter(candidates -> candidates.size() <= MAX_CANDIDATES && wanted.length() >= MIN_NAME_LENGTH)
                 .orElse(List.of())
                 .stream()
-                .filter(row -> normalized.get(row).contains(wanted))
+                .filter(row -> row.normalized().contains(wanted))
                 .toList();
-        rows = narrow(rows, row -> row.phrases().anyMatch(wanted::equals));
-        rows = narrow(rows, row -> row.text().contains(year));
-        return rows.stream().map(NarrativeRow::wording).distinct().count() == 1
-                ? Optional.of(rows.get(0))
+        rows = narrow(rows, row -> row.phrases().contains(wanted));
+        rows = narrow(rows, row -> row.normalized().contains(year));
+        return rows.stream().map(IndexedRow::wording).distinct().count() == 1
+                ? Optional.of(rows.get(0).row())
                 : Optional.empty();
     }
 
-    private static List<NarrativeRow> narrow(List<NarrativeRow> rows, Predicate<NarrativeRow> preferred) {
-        List<NarrativeRow> fewer =
+    private static List<IndexedRow> narrow(List<IndexedRow> rows, Predicate<IndexedRow> preferred) {
+        List<IndexedRow> fewer =
                 rows.size() > 1 ? rows.stream().filter(preferred).toList() : rows;
         return fewer.isEmpty() ? rows : fewer;
     }

@@ -2,6 +2,7 @@ package health.countersign.gateway.cda;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.write.ListedEntryStatus;
 import health.countersign.gateway.write.ResourceUpdate;
 import health.countersign.gateway.write.UpdateBundleBuilder;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  */
 final class StoredEntryMatcher {
     private static final String REPORT = "DiagnosticReport";
+    private static final String NO_VALUE = "dataAbsentReason";
     private static final Set<String> PENDING = Set.of("registered", "preliminary");
 
     private final String patient;
@@ -84,36 +87,66 @@ final class StoredEntryMatcher {
                 unmatched.put(update, entry);
             }
         }
-        Stream.of(FactSignature.values()).forEach(this::matchBy);
+        Stream.of(FactSignature.values()).forEach(signature -> matchBy(signature, false));
+        if (Stream.concat(candidates.values().stream(), unmatched.values().stream())
+                .anyMatch(entry -> label(entry).isPresent())) {
+            Stream.of(FactSignature.values()).forEach(signature -> matchBy(signature, true));
+        }
         matchReports();
         assignUnusedKeys();
         return keys;
     }
 
-    private void matchBy(FactSignature signature) {
-        Map<List<Object>, Deque<String>> stored = group(candidates, signature);
-        group(unmatched, signature).forEach((value, updates) -> {
+    /** Matches the entries with equal security labels, or else those with different labels. */
+    private void matchBy(FactSignature signature, boolean acrossLabels) {
+        if (unmatched.isEmpty()) {
+            return;
+        }
+        boolean byLabel = !acrossLabels && signature != FactSignature.IDENTIFIER;
+        Map<List<Object>, Deque<String>> stored = group(candidates, signature, byLabel);
+        group(unmatched, signature, byLabel).forEach((value, updates) -> {
             Deque<String> others = stored.getOrDefault(value, new ArrayDeque<>());
             if (signature.needsUniqueMatch() && (updates.size() > 1 || others.size() > 1)) {
                 return;
             }
             for (ResourceUpdate update : updates) {
-                if (!others.isEmpty() && isSameFact(signature, unmatched.get(update), candidates.get(others.peek()))) {
+                ObjectNode entry = unmatched.get(update);
+                ObjectNode other = candidates.get(others.peek());
+                if (other != null
+                        && (!acrossLabels || mayCrossLabels(entry, other))
+                        && isSameFact(signature, entry, other)) {
                     assign(update, others.poll());
                 }
             }
         });
     }
 
-    private static <K> Map<List<Object>, Deque<K>> group(Map<K, ObjectNode> entries, FactSignature signature) {
+    private static <K> Map<List<Object>, Deque<K>> group(
+            Map<K, ObjectNode> entries, FactSignature signature, boolean byLabel) {
         Map<List<Object>, Deque<K>> groups = new LinkedHashMap<>();
         entries.forEach((key, entry) -> {
             List<Object> value = entry.has("result") ? List.of() : signature.of(entry);
             if (!value.isEmpty()) {
-                groups.computeIfAbsent(value, absent -> new ArrayDeque<>()).add(key);
+                groups.computeIfAbsent(byLabel ? List.of(value, label(entry)) : value, absent -> new ArrayDeque<>())
+                        .add(key);
             }
         });
         return groups;
+    }
+
+    /**
+     * A restricted letter that repeats an allergy must not hide the entry that everyone can see, unless it replaces
+     * that entry's document. In the other direction, the match keeps a restricted fact from reappearing unlabeled.
+     */
+    private boolean mayCrossLabels(ObjectNode entry, ObjectNode stored) {
+        Optional<String> highest =
+                ConfidentialityCodes.highest(Stream.concat(label(entry).stream(), label(stored).stream()));
+        return !label(entry).equals(label(stored))
+                && (highest.equals(label(stored)) || replacedOrOwn.contains(EntryUpdates.sourceDocument(stored)));
+    }
+
+    private static Optional<String> label(ObjectNode entry) {
+        return ConfidentialityCodes.ofResource(entry);
     }
 
     private boolean isSameFact(FactSignature signature, ObjectNode entry, ObjectNode stored) {
@@ -137,16 +170,19 @@ final class StoredEntryMatcher {
         }
         return switch (signature) {
             case DETAILS -> ordered || status(entry).equals(status(stored));
-            case DATED_FACT -> ordered && (!isType(entry, "Observation") || isPending(earlier));
+            case DATED_FACT -> ordered && (!isType(entry, "Observation") || concludes(later, earlier));
             default -> ordered && isCurrent(earlier) && hasCompatibleDate(earlier, later);
         };
     }
 
-    /** Senders use one general code for different problems or allergens, and tell them apart in the text. */
+    /** Senders use one general code for different problems, allergens or drugs, and tell them apart by name. */
     private static boolean hasOtherWording(ObjectNode one, ObjectNode other) {
-        String text = one.at("/code/text").asText();
-        String otherText = other.at("/code/text").asText();
-        return !text.isEmpty() && !otherText.isEmpty() && !text.equalsIgnoreCase(otherText);
+        return !one.has("udiCarrier")
+                && Stream.of("/text", "/coding/0/display").anyMatch(pointer -> {
+                    String name = EntryUpdates.code(one).at(pointer).asText();
+                    String otherName = EntryUpdates.code(other).at(pointer).asText();
+                    return !name.isEmpty() && !otherName.isEmpty() && !name.equalsIgnoreCase(otherName);
+                });
     }
 
     private static boolean isOtherEpisode(ObjectNode earlier, ObjectNode later) {
@@ -233,8 +269,10 @@ final class StoredEntryMatcher {
                 entry.at("/dosageInstruction/0/timing/repeat/boundsPeriod/end").asText());
     }
 
-    private static boolean isPending(ObjectNode result) {
-        return PENDING.contains(status(result)) || result.has("dataAbsentReason");
+    /** Only a final value replaces a preliminary one. Another preliminary result may be a second test of that day. */
+    private static boolean concludes(ObjectNode later, ObjectNode earlier) {
+        return earlier.has(NO_VALUE)
+                || (PENDING.contains(status(earlier)) && status(later).equals("final") && !later.has(NO_VALUE));
     }
 
     private static Stream<String> results(ObjectNode entry) {

@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.write.FhirJsonBuilder;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +24,9 @@ record SubstanceMapper(CdaTypeMapper types) {
     private static final String NO_VACCINE_ADMINISTERED = "998";
     private static final Pattern REFUSAL =
             Pattern.compile("(?i)declin|refus|object|contraindic|precaution|immune|immunity|out of stock|not given");
+    private static final Pattern NAME_WORD = Pattern.compile("\\p{L}{4,}");
+    private static final Pattern DIRECTIONS = Pattern.compile("(?i)\\b(as (needed|directed)|take|apply|by mouth|daily"
+            + "|once|twice|times|every|per day|at bedtime|prn|bid|tid|qid)\\b");
     private static final String ANY_DRUG = "410942007";
     private static final Set<String> TIME_UNITS = Set.of("s", "min", "h", "d", "wk", "mo", "a");
 
@@ -34,6 +39,7 @@ record SubstanceMapper(CdaTypeMapper types) {
         if (drug.isEmpty()) {
             return MappingOutcome.unreadable("The entry does not name a drug.");
         }
+        restoreName(drug, medication);
         CdaElement interval = interval(medication.element());
         ObjectNode period = types.period(interval);
         boolean request = medication.isIntended() && !medication.isNegated();
@@ -57,6 +63,22 @@ record SubstanceMapper(CdaTypeMapper types) {
         EntryStatus.withDoubt(resource, status.doubt());
         return new MappingOutcome.Mapped(resource.setAll(
                 request ? orderDetails(medication, period) : statementDetails(medication, interval, period)));
+    }
+
+    /** Some systems point a drug's {@code originalText} at the directions, which must not replace its name. */
+    private void restoreName(ObjectNode drug, ClinicalStatement medication) {
+        String text = drug.path("text").asText();
+        String display = drug.findPath("display").asText();
+        Matcher name = NAME_WORD.matcher(display.toLowerCase(Locale.ROOT));
+        if (text.isEmpty() || !name.find() || text.toLowerCase(Locale.ROOT).contains(name.group())) {
+            return;
+        }
+        if (text.equals(texts(medication.related(INSTRUCTION)))
+                || text.equals(texts(medication.related(FREE_TEXT_SIG)))) {
+            drug.remove("text");
+        } else if (DIRECTIONS.matcher(text).find()) {
+            drug.put("text", display + " (" + text + ")");
+        }
     }
 
     private CdaElement interval(CdaElement medication) {

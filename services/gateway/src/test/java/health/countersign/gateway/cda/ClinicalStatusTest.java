@@ -110,6 +110,7 @@ class ClinicalStatusTest {
         "completed, 20220101, Active, CURRENT, true",
         "active, '', Resolved, CURRENT, true",
         "completed, '', 'rash, resolved', CURRENT, true",
+        "suspended, '', '', CURRENT, true",
         "active, '', Active, CURRENT, false",
         "completed, 20220101, '', PAST, false",
         "completed, '', Resolved, PAST, false"
@@ -155,6 +156,41 @@ class ClinicalStatusTest {
                 false);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Apixaban (discontinued) | PAST
+            Apixaban 5 mg, since 2025. Status: stopped | PAST
+            Takes apixaban. Warfarin: stopped | CURRENT
+            Apixaban: nosebleed, resolved | CURRENT
+            <paragraph>Discontinued medications</paragraph><list><item>A</item><item>Apixaban</item></list> | PAST
+            <list><caption>Discontinued medications</caption><item>A</item><item>Apixaban</item></list> | PAST
+            <list><item>A</item></list>Inactive medications<br/><list><item>Apixaban</item></list> | PAST
+            Inactive medications<br/><list><item>A</item></list><list><item>Apixaban</item></list> | CURRENT
+            Discontinued medications<br/>Warfarin<br/>Medications at discharge<br/>Apixaban | CURRENT
+            """)
+    void wordAboutSomethingElseEndsNothing(String text, Group group) {
+        assertShown(
+                "<text>" + text + "</text>" + medication("Apixaban", status("completed")), group, group != Group.PAST);
+    }
+
+    @Test
+    void directionsDoNotReplaceTheNameOfADrug() {
+        String text = "<text><content ID='d'>as needed, for 10 days</content><content ID='b'>Tylenol</content></text>";
+        String reference = "<reference value='#d'/>";
+        String drug = medication("Acetaminophen", status("active"))
+                .replace("'Acetaminophen'/>", "'Acetaminophen'><originalText>" + reference + "</originalText></code>");
+        String instruction = related(act("act", 20, "", "<text>" + reference + "</text>"));
+
+        assertThat(title(text + drug.replace("<consumable>", instruction + "<consumable>")))
+                .isEqualTo("Acetaminophen");
+        assertThat(title(text + drug)).isEqualTo("Acetaminophen (as needed, for 10 days)");
+        assertThat(title(text + drug.replace("#d", "#b"))).startsWith("Tylenol");
+    }
+
+    private static String title(String section) {
+        return ResourceReader.read(only(section), TODAY).title();
+    }
+
     @Test
     void contradictedNegationLeavesTheAllergyCurrent() {
         String reacting = allergy(NEGATED, "Amoxicillin", reaction("39579001", "Anaphylaxis"));
@@ -172,6 +208,7 @@ class ClinicalStatusTest {
             strings = {
                 "Cefazolin: anaphylaxis.",
                 "NKDA. Latex.",
+                "Allergic to an unknown drug",
                 "No known allergies except penicillin",
                 "Food allergy, no drug allergy"
             })

@@ -5,6 +5,7 @@ import static health.countersign.gateway.cda.ExampleDocuments.allergy;
 import static health.countersign.gateway.cda.ExampleDocuments.document;
 import static health.countersign.gateway.cda.ExampleDocuments.entry;
 import static health.countersign.gateway.cda.ExampleDocuments.measurement;
+import static health.countersign.gateway.cda.ExampleDocuments.period;
 import static health.countersign.gateway.cda.ExampleDocuments.problem;
 import static health.countersign.gateway.cda.ExampleDocuments.snomed;
 import static health.countersign.gateway.cda.ExampleDocuments.substance;
@@ -25,6 +26,11 @@ import org.junit.jupiter.api.Test;
 class CdaDeliveryTest extends CdaDeliveryTestBase {
     private static final String ASTHMA = problem("", "195967001", "Asthma");
     private static final String CANCER = problem("", "363346000", "Cancer");
+
+    /** Makes a problem a past one. An omission does not retract a current problem. */
+    private static String resolved(String problem) {
+        return problem.replace("<value ", period("20200101", "20210101") + "<value ");
+    }
 
     @Test
     void entriesNameTheirDocumentAndAreWrittenOnce() {
@@ -85,9 +91,9 @@ class CdaDeliveryTest extends CdaDeliveryTestBase {
 
     @Test
     void nextVersionRetractsWhatItOmits() {
-        deliver(document(version(1), ASTHMA + CANCER));
+        deliver(document(version(1), ASTHMA + resolved(CANCER)));
         deliver(document(version(3), ASTHMA));
-        deliver(document(version(2), CANCER));
+        deliver(document(version(2), resolved(CANCER)));
         assertThat(stored("DocumentReference", "/status")).containsExactly("superseded", "current", "superseded");
         assertThat(stored("Condition", "/verificationStatus/coding/0/code")).containsExactly("", "entered-in-error");
     }
@@ -215,13 +221,14 @@ class CdaDeliveryTest extends CdaDeliveryTestBase {
     void nextVersionKeepsAnEntryThatItCouldNotMap() {
         String id = "<id root='2.999.8' extension='1'/>";
         String verification = "/verificationStatus/coding/0/code";
-        deliver(document(version(1), entry("observation", 4, "", id + snomed("value", "90560007", "Gout")) + CANCER));
+        deliver(document(
+                version(1), resolved(entry("observation", 4, "", id + snomed("value", "90560007", "Gout")) + CANCER)));
         deliver(document(version(2), entry("observation", 4, "", "")));
         assertThat(stored("Condition", verification)).containsExactly("", "");
         JsonNode report = send(document(version(3), entry("observation", 4, "", id)));
         assertThat(stored("Condition", verification)).containsExactly("", "entered-in-error");
         assertThat(report.path("warnings").toString()).contains("could not be mapped");
-        deliver(document(version(4), CANCER));
+        deliver(document(version(4), resolved(CANCER)));
         assertThat(stored("Condition", verification)).containsExactly("entered-in-error", "");
     }
 

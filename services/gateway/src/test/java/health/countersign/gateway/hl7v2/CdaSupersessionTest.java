@@ -36,6 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CdaSupersessionTest extends CdaDeliveryTestBase {
     private static final String MEDICATION = "MedicationStatement";
     private static final String ALLERGY = "AllergyIntolerance";
+    private static final String RESTRICTED = "<confidentialityCode code='R'/>";
+    private static final String LABEL = "/meta/security/0/code";
 
     private int ids;
 
@@ -176,13 +178,81 @@ class CdaSupersessionTest extends CdaDeliveryTestBase {
                 allergy("", "Codeine", "")
                         + course("Warfarin", "20260105", "", 1)
                         + critical
-                        + problem("", "90560007", "Gout")));
+                        + problem("", "84757009", "Epilepsy")
+                        + entry(
+                                "observation",
+                                4,
+                                "",
+                                period("20200101", "20210101") + snomed("value", "90560007", "Gout"))));
         JsonNode report = send(document(version(2), problem("", "195967001", "Asthma")));
         assertThat(visible("P1")).containsExactlyInAnyOrder("Codeine", "Warfarin");
         assertThat(stored("Observation", "/status")).containsExactly("final");
         assertThat(report.path("warnings").valueStream().map(JsonNode::asText))
                 .anyMatch(text -> text.matches(".*were retracted.*Gout.*"))
-                .anyMatch(text -> text.matches(".*uncertain.*Codeine.*Warfarin.*"));
+                .anyMatch(text -> text.matches(".*uncertain.*Codeine.*Epilepsy.*Warfarin.*"));
+        assertThat(stored("Condition", "/clinicalStatus/coding/0/code")).containsExactly("active", "", "active");
+    }
+
+    @Test
+    void omittedPregnancyStaysAndAnEarlierDoubtIsKept() {
+        String pregnancy = entry(
+                "observation", 293, "", "<effectiveTime value='20260201'/>" + snomed("value", "77386006", "Pregnant"));
+        deliver(document(version(1), pregnancy + medication("Warfarin", status("completed"))));
+        deliver(document(version(2), problem("", "195967001", "Asthma")));
+        deliver(document(version(3), problem("", "195967001", "Asthma")));
+
+        assertThat(stored("Observation", "/status")).containsExactly("final");
+        assertThat(fixture.service.of("P1", MEDICATION).toString())
+                .contains("gives no end date")
+                .containsOnlyOnce("no longer lists it");
+    }
+
+    @Test
+    void drugsWithOnePlaceholderCodeAreNotMerged() {
+        deliver(export("Elm", 1, course("Warfarin", "20260105", "", 1).replace("code='Warfarin'", "code='0'")));
+        deliver(export("Elm", 2, course("Insulin", "20260105", "", 1).replace("code='Insulin'", "code='0'")));
+
+        assertThat(visible("P1")).containsExactly("Warfarin", "Insulin");
+    }
+
+    @Test
+    void onlyAFinalValueReplacesAPreliminaryOne() {
+        deliver(export("Elm", 1, panel("6.9").replace("completed", "active")));
+        deliver(export("Elm", 2, panel("7.0")));
+        assertThat(stored("Observation", "/valueQuantity/value")).containsExactly("7.0");
+
+        deliver(export("Oak", 1, panel("6.9").replace("completed", "active")));
+        deliver(export("Oak", 2, panel("").replace("completed", "active")));
+        assertThat(stored("Observation", "/valueQuantity/value")).contains("6.9");
+    }
+
+    @Test
+    void restrictedLetterDoesNotHideAnAllergyThatItRepeats() {
+        for (int day = 1; day <= 4; day++) {
+            String label = day % 2 == 0 ? RESTRICTED : "";
+            deliver(export("Elm", day, label + allergy("", "Codeine", newId())));
+        }
+
+        assertThat(stored(ALLERGY, LABEL)).containsExactly("", "R");
+    }
+
+    @Test
+    void newVersionRestrictsAnEntryAndALaterExportDoesNotRevealIt() {
+        deliver(document(version(1), allergy("", "Abacavir", newId())));
+        deliver(document(version(2), RESTRICTED + allergy("", "Abacavir", newId())));
+        deliver(document("", allergy("", "Abacavir", newId())));
+
+        assertThat(stored(ALLERGY, LABEL)).containsExactly("R");
+    }
+
+    @Test
+    void namedCustodianIsOneSourceWhoeverTheAuthorIs() {
+        String author = "<author><assignedAuthor><representedOrganization>" + id("7")
+                + "<name>Elm</name></representedOrganization></assignedAuthor></author>";
+        deliver(export("Elm", 1, allergy("", "Codeine", newId())).replace("<title>", author + "<title>"));
+        deliver(export("Elm", 2, allergy("", "Codeine", newId())));
+
+        assertThat(stored(ALLERGY, "/id")).hasSize(1);
     }
 
     @Test
