@@ -7,6 +7,8 @@ import { decodeText, fileExtension, formatOf } from './documents/formats.js';
 import { documentRows } from './documents/tab.js';
 import { localDateTime, parseDecimal, resolved, stopped, vitalSigns } from './editing/resources.js';
 import { writeTarget } from './editing/target.js';
+import { read } from './reading/reading.js';
+import { isResolvable, isStoppable } from './reading/status.js';
 import { Record } from './record.js';
 
 const entry = (resource) => ({ type: resource.resourceType, id: resource.id, resource });
@@ -67,6 +69,32 @@ test('stopping and resolving add only what the user entered', () => {
   assert.deepEqual(stopped({ resourceType: 'MedicationStatement' }, { reason: 'Rash' }).statusReason, [{ text: 'Rash' }]);
   assert.deepEqual(stopped({ resourceType: 'MedicationRequest' }, { reason: 'Rash' }).statusReason, { text: 'Rash' });
   assert.deepEqual(Object.keys(resolved({ id: 'c' }, { abatement: '' })), ['id', 'clinicalStatus']);
+});
+
+const DOUBT = { url: 'https://countersign.health/uncertainty', valueString: 'No end date.' };
+
+test('a completed medication can be stopped only while it is uncertain, which settles the doubt', () => {
+  const other = { url: 'https://example.org/other', valueString: 'kept' };
+  const medication = { resourceType: 'MedicationStatement', status: 'completed' };
+  const uncertain = { ...medication, extension: [DOUBT, other] };
+  assert.deepEqual([medication, uncertain, { ...uncertain, doNotPerform: true }].map((each) => isStoppable(each, read(each).group)), [false, true, false]);
+  assert.deepEqual(stopped(uncertain, {}), { ...medication, status: 'stopped', extension: [other] });
+});
+
+test('a problem whose end is in doubt can be resolved, and is then past', () => {
+  const status = (code) => ({ coding: [{ code }] });
+  for (const elements of [
+    { clinicalStatus: status('inactive'), extension: [DOUBT] },
+    { clinicalStatus: status('active'), verificationStatus: status('refuted'), severity: { text: 'Severe' } },
+    { clinicalStatus: status('resolved'), abatementDateTime: '2999' },
+    { clinicalStatus: status('active'), onsetDateTime: '2020', abatementDateTime: '2019' },
+  ]) {
+    const problem = { resourceType: 'Condition', ...elements };
+    assert.ok(isResolvable(problem, read(problem).group));
+    const next = resolved(problem, {});
+    assert.deepEqual([read(next).group, 'extension' in next, isResolvable(next, 'past')], ['past', false, false]);
+  }
+  assert.equal(resolved({ abatementDateTime: '2019' }, {}).abatementDateTime, '2019');
 });
 
 test('documents are ordered by instant, and a replaced one is superseded', () => {

@@ -12,9 +12,10 @@ import { words } from './words.js';
 
 /** @type {(entry: Entry, view: View) => 'stop' | 'resolve' | false} */
 function actionFor(entry, { record }) {
-  if (record.read(entry).group === 'absent') return false;
-  if (entry.type === 'Condition') return isResolvable(entry.resource) && 'resolve';
-  return ['MedicationRequest', 'MedicationStatement'].includes(entry.type) && isStoppable(entry.resource) && 'stop';
+  const { group } = record.read(entry);
+  if (group === 'absent') return false;
+  if (entry.type === 'Condition') return isResolvable(entry.resource, group) && 'resolve';
+  return ['MedicationRequest', 'MedicationStatement'].includes(entry.type) && isStoppable(entry.resource, group) && 'stop';
 }
 
 /**

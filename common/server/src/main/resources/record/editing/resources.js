@@ -1,5 +1,7 @@
 // Builds FHIR R4 resources from the values of the forms, in the shape of the US Core profiles.
 
+import { resolution } from '../reading/resolution.js';
+import { withoutDoubts } from '../reading/uncertainty.js';
 import { exactNumber } from '../server.js';
 
 /** @typedef {Record<string, string>} Values the trimmed values of a form, by field name */
@@ -212,15 +214,23 @@ export const documentReference = (values, { patient, user, now }, attachment) =>
 /** @type {(medicine: any, values: Values) => any} */
 export function stopped(medicine, { reason }) {
   const statusReason = medicine.resourceType === 'MedicationStatement' ? [{ text: reason }] : { text: reason };
-  return { ...medicine, status: 'stopped', ...reason && { statusReason } };
+  return { ...withoutDoubts(medicine), status: 'stopped', ...reason && { statusReason } };
 }
 
-/** @type {(condition: any, values: Values) => any} */
-export const resolved = (condition, { abatement }) => ({
-  ...condition,
-  clinicalStatus: concept(`${HL7}/condition-clinical`, 'resolved'),
-  ...abatement && { abatementDateTime: abatement },
-});
+/**
+ * The clinician's decision settles every doubt. A stored end in the future or before the onset would keep the problem
+ * current, and is removed.
+ *
+ * @type {(condition: any, values: Values) => any}
+ */
+export function resolved(condition, { abatement }) {
+  const next = {
+    ...withoutDoubts(condition),
+    clinicalStatus: concept(`${HL7}/condition-clinical`, 'resolved'),
+    ...abatement && { abatementDateTime: abatement },
+  };
+  return abatement || resolution(next, Date.now()).isPast ? next : Object.fromEntries(Object.entries(next).filter(([name]) => !/^_?abatement/.test(name)));
+}
 
 /**
  * Returns a clinician's decision on a reconciled line.

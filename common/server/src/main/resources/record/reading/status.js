@@ -97,19 +97,21 @@ export const isInactive = (resource) => ['inactive', 'remission', 'resolved'].in
   || (!resource.clinicalStatus && isStatusPost(resource));
 
 /**
- * Returns whether a problem can still be resolved. An inactive problem, or one in remission, can.
+ * Returns whether a problem can still be resolved. An inactive problem, one in remission, or one whose end is in doubt can.
  *
- * @type {(condition: Json) => boolean}
+ * @type {(condition: Json, group: import('./reading.js').Group | undefined) => boolean}
  */
-export const isResolvable = (condition) => clinicalStatus(condition) !== 'resolved' && verificationStatus(condition) !== 'refuted' && !isEnteredInError(condition)
-  && (Boolean(condition.clinicalStatus) || !isStatusPost(condition));
+export const isResolvable = (condition, group) => !isEnteredInError(condition) && (group === 'current'
+  || (clinicalStatus(condition) !== 'resolved' && verificationStatus(condition) !== 'refuted' && (Boolean(condition.clinicalStatus) || !isStatusPost(condition))));
 
 /**
- * Returns whether a medication can still be stopped. An order not to give a drug cannot, because that would lift it.
+ * Returns whether a medication can still be stopped. A completed one can if its end is in doubt. An order not to give a drug
+ * cannot, because that would lift it.
  *
- * @type {(medication: Json) => boolean}
+ * @type {(medication: Json, group: import('./reading.js').Group | undefined) => boolean}
  */
-export const isStoppable = (medication) => ['active', 'on-hold', 'intended', 'unknown'].includes(medication.status) && medication.doNotPerform !== true;
+export const isStoppable = ({ status, doNotPerform }, group) => doNotPerform !== true
+  && (['active', 'on-hold', 'intended', 'unknown'].includes(status) || (status === 'completed' && group === 'uncertain'));
 
 /**
  * US Core records a medication that the patient takes without a prescription as a reported plan.

@@ -16,4 +16,15 @@ export const statedDoubts = (resource) => many(resource.extension).filter((each)
   .map((each) => terms.uncertain(displayText(each.valueString) || terms.noReason));
 
 /** @type {(resource: Json) => boolean} */
-export const isDoubted = (resource) => statedDoubts(resource).length > 0;
+export const isDoubted = (resource) => many(resource.extension).some((each) => each.url === UNCERTAINTY);
+
+/**
+ * Returns a copy of a resource without its stated doubts.
+ *
+ * @type {(resource: Json) => Json}
+ */
+export function withoutDoubts(resource) {
+  const copy = { ...resource, extension: many(resource.extension).filter((each) => each.url !== UNCERTAINTY) };
+  if (copy.extension.length === 0) delete copy.extension;
+  return copy;
+}
