@@ -207,6 +207,12 @@ class RecordFrameIT extends MemberApiTestBase {
         assertThat(page.locator("main")).containsText("No patients found.");
         record.search("Baxter 31.2.1980");
         assertThat(page.locator("main")).containsText("“31.2.1980” is not a valid date.");
+
+        JsonObject wilma = json("{resourceType: 'Patient', id: 'wilma', name: "
+                + "[{use: 'nickname', given: ['Billie']}, {use: 'usual', given: ['Wilma'], family: 'Kestrel'}]}");
+        committed(HOST, submit(HOST, "/v1/cards", wilma));
+        record.search("Billie");
+        assertThat(found).hasText("Wilma Kestrel");
     }
 
     private static String register(String id, String given, String family) {
