@@ -115,7 +115,9 @@ function implants(view) {
 /** @param {View} view */
 function flags(view) {
   const { record } = view;
-  const isPregnancy = currentPregnancyTest([...record.of('Observation'), ...record.of('Condition')].map((/** @type {Entry} */ each) => each.resource), record.now);
+  // If linked cards contradict each other, "not pregnant" may be about another person.
+  const evidence = record.isOnePerson ? [...record.of('Observation'), ...record.of('Condition')] : [];
+  const isPregnancy = currentPregnancyTest(evidence.map((/** @type {Entry} */ each) => each.resource), record.now);
   const all = [...withPending(view, ALERT_TYPES, (each) => isAlert(each.resource, record.now) || isPregnancy(each.resource)), ...implants(view)];
   const shown = [...group(all, (/** @type {Entry} */ each) => join(' ', [record.title(each), each.type === 'Observation' && !each.awaiting ? '' : summarize(record.read(each))])).values()];
   return shown.length > 0 && el('div', { class: 'notice warning flags' }, el('h2', {}, labels.alerts), el('ul', {}, shown.map((entries) => alertItem(entries, view))));

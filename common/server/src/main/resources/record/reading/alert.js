@@ -18,6 +18,9 @@ const RESUSCITATION_CODES = {
   'http://hl7.org/fhir/sid/icd-10-cm': ['Z66'],
 };
 
+/** Every result of a record is tested, and this set rules out most codings without reading their system. */
+const ANY_RESUSCITATION_CODE = new Set(Object.values(RESUSCITATION_CODES).flat());
+
 /** The SNOMED CT codes of cardiopulmonary resuscitation as a treatment. */
 const CPR = ['89666000', '439569004'];
 
@@ -30,8 +33,8 @@ const ENDED_STATUSES = ['inactive', 'rejected', 'revoked', 'cancelled', 'entered
 export const ALERT_TYPES = ['Flag', 'Consent', 'Condition', 'ServiceRequest', 'Observation'];
 
 /** @type {(concepts: Json[]) => boolean} */
-const concernsResuscitation = (concepts) => concepts
-  .some((concept) => many(concept?.coding).some((coding) => lookup(RESUSCITATION_CODES, systemOf(coding))?.includes(textOf(coding.code))));
+const concernsResuscitation = (concepts) => concepts.some((concept) => many(concept?.coding)
+  .some((coding) => ANY_RESUSCITATION_CODE.has(textOf(coding.code)) && lookup(RESUSCITATION_CODES, systemOf(coding))?.includes(textOf(coding.code))));
 
 /** @type {(concepts: Json) => boolean} */
 const isCpr = (concepts) => codesIn(concepts, SNOMED).some((code) => CPR.includes(code));
@@ -45,7 +48,7 @@ const withNested = (provision) => many(provision).flatMap((each) => [each, ...wi
  * @type {(resource: Json) => boolean}
  */
 const decidesOnCpr = (resource) => (resource.doNotPerform === true && isCpr(resource.code))
-  || (withNested(resource.provision).some((each) => isCpr(each.code) || concernsResuscitation(many(each.code)))
+  || (Boolean(resource.provision) && withNested(resource.provision).some((each) => isCpr(each.code) || concernsResuscitation(many(each.code)))
     && !codesIn(resource.scope, `${HL7}consentscope`, '').some((scope) => ['patient-privacy', 'research'].includes(scope)));
 
 /** @type {(resource: Json) => boolean} */

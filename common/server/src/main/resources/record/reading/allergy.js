@@ -12,13 +12,19 @@ import { terms } from './words.js';
 /** @typedef {import('./reading.js').Findings} Findings */
 
 /** The exact texts with which systems that do not code allergies record that none is known. */
-const ABSENCE_TEXT = /^(nk[defm]?a|none( known)?|n(o|il) known|(no|denies) ((drug|medication|food|active) )?allerg(y|ies)|no known ([a-z]+[ /,]+){0,4}allerg(y|ies)( or intolerances?)?|keine (bekannten )?allergien?( bekannt)?)( \(nk[defm]?a\))?\.?$/i;
+const ABSENCE_TEXT = /^(nk[defm]?a|none( known)?|n(o|il) known|(no( known)?|denies) ((drug|medication|food|active) )?allerg(y|ies)( or intolerances?)?|keine (bekannten )?allergien?( bekannt)?)( \(nk[defm]?a\))?\.?$/i;
+
+/** A negation for one substance, or for a list of categories. Other words could name an allergy: "No known allergies but latex allergy". */
+const PARTIAL_ABSENCE_TEXT = /^no known ([a-z]+ |((drug|medication|food|environmental|seasonal|latex|and|or)[ /,]+){2,5})allerg(y|ies)( or intolerances?)?( \(nk[defm]?a\))?\.?$/i;
+
+/** These words introduce an allergy within a negation. */
+const EXCEPTION = /\b(except|but|besides|apart from|other than|außer)\b/i;
 
 /** The exact texts with which systems record that nobody knows whether the patient has allergies. */
 const NOT_ASSESSED_TEXT = /^((unable to|cannot|could not) (assess|obtain)( allerg(y|ies))?|uta|(allerg(y|ies) )?not (yet )?(assessed|asked|recorded|documented|on file)|no (allergy )?information( available)?|allerg(y status|y history|ies) unknown|unknown allerg(y status|y history|ies)|nicht (erhoben|erhebbar))\.?$/i;
 
 /** These texts can also stand for an allergy to an unknown substance. */
-const UNKNOWN_TEXT = /^(unknown|not known|unbekannt)\.?$/i;
+const UNKNOWN_TEXT = /^(unknown|not (known|recorded|documented)|no information( available)?|unbekannt)\.?$/i;
 
 /** Every code of these systems names a substance or a product. */
 const SUBSTANCE_SYSTEMS = ['http://www.nlm.nih.gov/research/umls/rxnorm', 'http://www.whocc.no/atc', 'http://fdasis.nlm.nih.gov'];
@@ -30,16 +36,16 @@ const hasNoExposureRisk = (allergy) => codesIn(extension(extension(allergy, EXPO
 /**
  * Every coding must agree, because one without a display name could be an allergen.
  *
- * @type {(concept: Json, wording: RegExp) => boolean}
+ * @type {(concept: Json, ...wordings: RegExp[]) => boolean}
  */
-const isWordedAs = (concept, wording) => isStated(concept)
-  && [formatConcept(concept), ...realCodings(concept).map((coding) => textOf(coding.display))].every((text) => wording.test(text.trim()));
+const isWordedAs = (concept, ...wordings) => isStated(concept)
+  && [formatConcept(concept), ...realCodings(concept).map((coding) => textOf(coding.display))].every((text) => wordings.some((each) => each.test(text.trim())));
 
 /** @type {(allergy: Json) => boolean} */
-const statesAbsence = (allergy) => Boolean(absenceStatement(allergy.code)) || hasNoExposureRisk(allergy) || isWordedAs(allergy.code, ABSENCE_TEXT);
+const statesAbsence = (allergy) => Boolean(absenceStatement(allergy.code)) || hasNoExposureRisk(allergy) || isWordedAs(allergy.code, ABSENCE_TEXT, PARTIAL_ABSENCE_TEXT);
 
 /** @type {(allergy: Json) => boolean} */
-const statesIgnorance = (allergy) => isWordedAs(allergy.code, NOT_ASSESSED_TEXT) || (isWordedAs(allergy.code, UNKNOWN_TEXT) && allergy.criticality !== 'high');
+const statesIgnorance = (allergy) => (isWordedAs(allergy.code, UNKNOWN_TEXT) ? allergy.criticality !== 'high' : isWordedAs(allergy.code, NOT_ASSESSED_TEXT));
 
 /**
  * Names the substances that are coded beside a statement such as "No known allergies".
@@ -60,9 +66,9 @@ function formatReaction(reaction, allergen) {
 export function readAllergy(allergy, context) {
   const reactions = distinct(many(allergy.reaction).map((reaction) => formatReaction(reaction, title(allergy, context))));
   const substances = codedSubstances(allergy.code);
-  // A criticality is no evidence of an allergy: some systems give every entry one.
-  const hasEvidence = hasReaction(allergy) || Boolean(substances);
   const wording = textOf(allergy.code?.text).trim();
+  // A criticality is no evidence of an allergy: some systems give every entry one.
+  const hasEvidence = hasReaction(allergy) || Boolean(substances) || EXCEPTION.test(wording);
   const isAbsence = (statesAbsence(allergy) || statesIgnorance(allergy)) && !hasEvidence && modifiers(allergy).length === 0;
   const { isPast, label } = resolution(allergy, context.now);
   const group = (isPast && 'past') || (isAbsence ? 'absent' : 'current');

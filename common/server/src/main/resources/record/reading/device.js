@@ -18,7 +18,7 @@ const IMPLANT_CODES = ['40388003', '14106009', '706004007', '72506001', '6581800
 
 /** FHIR has no element that marks an implant, and exports use the profile for implants also for wheelchairs. */
 const IMPLANT_WORDS = /implant|pace ?maker|defibrillator|\b(a?icd|crt-[dp]|[lr]vad|iu[ds])\b|stimulator|\bstents?\b|prosthe|(heart|aortic|mitral|cardiac) valve|(hip|knee|joint|valve) replacement|\bshunt|\bgraft|cochlear|intrauterine|(insulin|intrathecal) pump|assist device|loop recorder|aneurysm (clip|coil)|cava filter|\bport\b|schrittmacher|prothese/i;
-const NEGATION = /^(no|none|keine?)\b/i;
+const NEGATION = /^(no|none|keine?)( |$)/i;
 
 const ENDED_STATUSES = ['inactive', 'completed', 'stopped'];
 

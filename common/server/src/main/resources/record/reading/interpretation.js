@@ -3,7 +3,7 @@
 import { codesIn, formatConcept, formatConcepts, formatDuration, formatRange, formatUnit, haveSameUnit, HL7, SNOMED } from './datatypes.js';
 import { durationMillis } from './dosage.js';
 import { displayText, distinct, join, lookup, many, textOf } from './json.js';
-import { parseQuantity, parseRange } from './range-text.js';
+import { parseQuantity, parseRange, startsWithNumber } from './range-text.js';
 import { clinicalDate, startOf } from './time.js';
 import { terms } from './words.js';
 
@@ -34,6 +34,9 @@ const WORDED_FLAGS = {
   'critical low': 'LL', 'critically low': 'LL', 'low panic': 'LL', 'panic low': 'LL', high: 'H', low: 'L', abnormal: 'A',
   positive: 'POS', resistant: 'R', hh: 'HH', ll: 'LL', h: 'H', l: 'L',
 };
+
+/** These words in the type of a range say that its values are not the normal ones. */
+const ABNORMAL_RANGE_TYPE = /\b(critical|panic|toxic|abnormal|high|low|positive)\b/i;
 
 /** @type {Record<string, string>} */
 const SNOMED_SEXES = { 248153007: 'male', 248152002: 'female' };
@@ -78,7 +81,8 @@ function isForOtherAge({ age }, result, patient) {
  *
  * @type {(range: Json) => boolean}
  */
-const listsAbnormalValues = (range) => codesIn(range.type, ...SYSTEMS).some((code) => CRITICAL.includes(code) || ABNORMAL.includes(code));
+const listsAbnormalValues = (range) => codesIn(range.type, ...SYSTEMS).some((code) => CRITICAL.includes(code) || ABNORMAL.includes(code))
+  || ABNORMAL_RANGE_TYPE.test(formatConcept(range.type));
 
 /**
  * Returns the ranges of normal values that can apply to the patient.
@@ -121,7 +125,8 @@ function compare(quantity, range) {
  */
 function positionOf(result, patient) {
   const quantity = result.valueQuantity ?? (result.valueString ? parseQuantity(result.valueString) : { value: result.valueInteger });
-  if (typeof quantity?.value !== 'number') return undefined;
+  // A number with a unit or an ambiguous separator is not parsed, and must not look as if it were within its range.
+  if (typeof quantity?.value !== 'number') return many(result.referenceRange).length > 0 && startsWithNumber(result.valueString) ? 'unknown' : undefined;
   const ranges = applicableRanges(result, patient).map((range) => (range.low || range.high ? range : parseRange(range.text, quantity))).filter(Boolean);
   const positions = new Set(ranges.map((range) => compare(quantity, range)));
   return positions.size === 1 ? [...positions][0] : 'unknown';

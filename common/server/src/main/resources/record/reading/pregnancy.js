@@ -5,6 +5,7 @@ import { many, textOf } from './json.js';
 import { isDateAfter } from './recorded-time.js';
 import { abatementDate, resolution } from './resolution.js';
 import { clinicalDate, DAY_MILLIS, endOf, hasEnded, startOf } from './time.js';
+import { isDoubted } from './uncertainty.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -21,6 +22,18 @@ const PREGNANT_ICD_CODES = /^(Z33(?!\.?2)|Z3[45A]|Z32\.?0?1|O09|O30|V2[23](\.|$)
 const PREGNANT_TEXT = /^((patient )?(currently |possibly )?pregnant|(normal |twin |high.risk |intrauterine )?pregnancy|schwanger(schaft)?)$/i;
 const NOT_PREGNANT_CODES = ['60001007', 'LA26683-5'];
 const NOT_PREGNANT_TEXT = /^(not pregnant|nicht schwanger)$/i;
+const ALL_CODES = new Set([...STATUS_CODES, ...PREGNANT_CODES, ...NOT_PREGNANT_CODES]);
+
+/** Each of the texts above contains one of these words. */
+const KEYWORD = /pregnan|schwanger/i;
+
+/**
+ * Rules out most concepts without formatting them, because every result of a record is tested.
+ *
+ * @type {(concept: Json) => boolean}
+ */
+const mayConcernPregnancy = (concept) => KEYWORD.test(textOf(concept) || textOf(concept?.text)) || Boolean(concept?.extension)
+  || many(concept?.coding).some(({ code, display }) => ALL_CODES.has(textOf(code)) || PREGNANT_ICD_CODES.test(textOf(code)) || KEYWORD.test(textOf(display) || textOf(code)));
 
 /**
  * In ICD-10, V22 and V23 are traffic accidents.
@@ -46,6 +59,7 @@ function statedStatus(resource) {
   if (resource.resourceType === 'Condition') return namesPregnancy(resource.code) || undefined;
   if (resource.resourceType !== 'Observation' || resource.valueQuantity || resource.focus || resource.status === 'cancelled') return undefined;
   const value = resource.valueCodeableConcept ?? resource.valueString ?? resource.valueBoolean;
+  if (!mayConcernPregnancy(resource.code) && !mayConcernPregnancy(value)) return undefined;
   const isNamed = namesPregnancy(resource.code);
   const isStatus = isNamed || codesIn(resource.code, LOINC).some((code) => STATUS_CODES.includes(code)) || STATUS_TEXT.test(formatConcept(resource.code));
   const answer = isStatus ? formatConcept(value) : '';
@@ -62,7 +76,8 @@ const isTooOld = (resource, now) => endOf(clinicalDate(resource)) + MAX_DURATION
  * @type {(resource: Json, now: number) => boolean}
  */
 const hasOwnEnd = (resource, now) => resolution(resource, now).isPast
-  || (hasEnded(resource.effectivePeriod, now) && textOf(resource.effectivePeriod.start).slice(0, 10) !== textOf(resource.effectivePeriod.end).slice(0, 10));
+  || (hasEnded(resource.effectivePeriod, now) && !isDoubted(resource)
+    && textOf(resource.effectivePeriod.start).slice(0, 10) !== textOf(resource.effectivePeriod.end).slice(0, 10));
 
 /**
  * Returns the label of a pregnancy that was never ended, but cannot last until today.
@@ -78,14 +93,14 @@ export const pregnancyDoubt = (resource, now) => statedStatus(resource) === true
  */
 function endDate(resource, now) {
   const status = statedStatus(resource);
-  if (status === false) return clinicalDate(resource);
+  if (status === false) return isDoubted(resource) ? '' : clinicalDate(resource);
   return status && resolution(resource, now).isPast ? abatementDate(resource) : '';
 }
 
 /**
  * Returns a test for whether a resource states a pregnancy that no clearly later entry has ended.
  *
- * @param {Json[]} resources the committed resources of the record, without those that were entered in error
+ * @param {Json[]} resources the committed resources that can end a pregnancy, without those that were entered in error
  * @param {number} now
  * @returns {(resource: Json) => boolean}
  */

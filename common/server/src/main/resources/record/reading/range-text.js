@@ -27,6 +27,9 @@ function parseNumbers(numbers) {
   return isAmbiguous ? undefined : numbers.map((number) => Number(number.replace(',', '.')));
 }
 
+/** @type {(text: Json) => boolean} */
+export const startsWithNumber = (text) => /^[<>≤≥= ]*[+-]?\.?\d/.test(textOf(text));
+
 /**
  * Parses a number with an optional comparator into a Quantity without a unit.
  *

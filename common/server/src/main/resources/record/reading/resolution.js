@@ -16,7 +16,7 @@ const ACTIVE_STATUSES = ['active', 'recurrence', 'relapse'];
 const PLACEHOLDER = /^(none|no|nil|n\/?a|unk(nown)?|not (applicable|known|specified)|no (known )?(reactions?|allerg(y|ies))|nkd?a|keine|unbekannt|-+)\.?$/i;
 
 /** The words with which an `abatementString` says that there is no end. */
-const NO_END = /^(no|not|none|never|n\/?a|unk(nown)?|ongoing|current|active|present|still|continu(es|ing)|persist(s|ent|ing)|chronic|unresolved|false)\b/i;
+const NO_END = /^(no|not|none|never|n\/?a|unk(nown)?|ongoing|current|active|present|still|continu(es|ing)|persist(s|ent|ing)|chronic|unresolved|lifelong|permanent|indefinite(ly)?|to (date|present)|false)\b/i;
 
 /**
  * Returns whether a concept names something, and does not only fill a required element.
@@ -41,7 +41,7 @@ function hasAbated(resource, now) {
   const { type, value } = choice(resource, 'abatement') ?? {};
   if (type === 'DateTime' || type === 'Period') return startOf(abatementDate(resource)) <= now;
   const text = type === 'Boolean' ? textOf(value) : formatValue(type ?? '', value);
-  return Boolean(text) && !NO_END.test(text.trim());
+  return Boolean(text) && !NO_END.test(text.trim()) && !PLACEHOLDER.test(text.trim());
 }
 
 /** @type {(resource: Json) => boolean} */

@@ -31,7 +31,9 @@ final class AllergyReader {
         String allergen = TitleReader.title(allergy, context);
         String substances = AllergyStatements.codedSubstances(allergy.path("code"));
         // A criticality is no evidence of an allergy: some systems give every entry one.
-        boolean hasEvidence = Resolution.hasReaction(allergy) || !substances.isEmpty();
+        boolean hasEvidence = Resolution.hasReaction(allergy)
+                || !substances.isEmpty()
+                || AllergyStatements.namesException(allergy.path("code"));
         boolean statesAbsence = AllergyStatements.statesAbsence(allergy.path("code")) || hasNoExposureRisk(allergy);
         boolean isAbsence = (statesAbsence || AllergyStatements.statesIgnorance(allergy))
                 && !hasEvidence

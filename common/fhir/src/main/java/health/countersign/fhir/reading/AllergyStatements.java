@@ -20,10 +20,23 @@ import java.util.stream.Stream;
 final class AllergyStatements {
     /** The exact texts with which systems that do not code allergies record that none is known. */
     private static final Pattern ABSENCE_TEXT = Pattern.compile(
-            "(nk[defm]?a|none( known)?|n(o|il) known|(no|denies) ((drug|medication|food|active) )?allerg(y|ies)"
-                    + "|no known ([a-z]+[ /,]+){0,4}allerg(y|ies)( or intolerances?)?"
+            "(nk[defm]?a|none( known)?|n(o|il) known"
+                    + "|(no( known)?|denies) ((drug|medication|food|active) )?allerg(y|ies)( or intolerances?)?"
                     + "|keine (bekannten )?allergien?( bekannt)?)( \\(nk[defm]?a\\))?\\.?",
             Pattern.CASE_INSENSITIVE);
+
+    /**
+     * A negation for one substance, or for a list of categories. Other words could name an allergy: "No known allergies
+     * but latex allergy".
+     */
+    private static final Pattern PARTIAL_ABSENCE_TEXT = Pattern.compile(
+            "no known ([a-z]+ |((drug|medication|food|environmental|seasonal|latex|and|or)[ /,]+){2,5})"
+                    + "allerg(y|ies)( or intolerances?)?( \\(nk[defm]?a\\))?\\.?",
+            Pattern.CASE_INSENSITIVE);
+
+    /** These words introduce an allergy within a negation. */
+    private static final Pattern EXCEPTION =
+            Pattern.compile("\\b(except|but|besides|apart from|other than|außer)\\b", Pattern.CASE_INSENSITIVE);
 
     /** The exact texts with which systems record that nobody knows whether the patient has allergies. */
     private static final Pattern NOT_ASSESSED_TEXT = Pattern.compile(
@@ -34,8 +47,9 @@ final class AllergyStatements {
             Pattern.CASE_INSENSITIVE);
 
     /** These texts can also stand for an allergy to an unknown substance. */
-    private static final Pattern UNKNOWN_TEXT =
-            Pattern.compile("(unknown|not known|unbekannt)\\.?", Pattern.CASE_INSENSITIVE);
+    private static final Pattern UNKNOWN_TEXT = Pattern.compile(
+            "(unknown|not (known|recorded|documented)|no information( available)?|unbekannt)\\.?",
+            Pattern.CASE_INSENSITIVE);
 
     /** Every code of these systems names a substance or a product. */
     private static final Set<String> SUBSTANCE_SYSTEMS = Set.of(
@@ -44,14 +58,18 @@ final class AllergyStatements {
     private AllergyStatements() {}
 
     static boolean statesAbsence(JsonNode code) {
-        return !StatusReader.absenceStatement(code).isEmpty() || isWordedAs(code, ABSENCE_TEXT);
+        return !StatusReader.absenceStatement(code).isEmpty() || isWordedAs(code, ABSENCE_TEXT, PARTIAL_ABSENCE_TEXT);
+    }
+
+    static boolean namesException(JsonNode code) {
+        return EXCEPTION.matcher(text(code, "text")).find();
     }
 
     static boolean statesIgnorance(JsonNode allergy) {
         JsonNode code = allergy.path("code");
-        return isWordedAs(code, NOT_ASSESSED_TEXT)
-                || (isWordedAs(code, UNKNOWN_TEXT)
-                        && !text(allergy, "criticality").equals("high"));
+        return isWordedAs(code, UNKNOWN_TEXT)
+                ? !text(allergy, "criticality").equals("high")
+                : isWordedAs(code, NOT_ASSESSED_TEXT);
     }
 
     /** The title of an absence is the standard statement, but the author's text can restrict it. */
@@ -80,11 +98,12 @@ final class AllergyStatements {
     }
 
     /** Every coding must agree, because one without a display name could be an allergen. */
-    private static boolean isWordedAs(JsonNode concept, Pattern wording) {
+    private static boolean isWordedAs(JsonNode concept, Pattern... wordings) {
         return isStated(concept)
                 && Stream.concat(
                                 Stream.of(formatConcept(concept)),
                                 realCodings(concept).stream().map(coding -> text(coding, "display")))
-                        .allMatch(name -> wording.matcher(name.strip()).matches());
+                        .allMatch(name -> Stream.of(wordings)
+                                .anyMatch(each -> each.matcher(name.strip()).matches()));
     }
 }

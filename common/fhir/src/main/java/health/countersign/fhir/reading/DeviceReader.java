@@ -36,7 +36,7 @@ final class DeviceReader {
                     + "|aneurysm (clip|coil)|cava filter|\\bport\\b|schrittmacher|prothese",
             Pattern.CASE_INSENSITIVE);
 
-    private static final Pattern NEGATION = Pattern.compile("(no|none|keine?)\\b", Pattern.CASE_INSENSITIVE);
+    private static final Pattern NEGATION = Pattern.compile("(no|none|keine?)( |$)", Pattern.CASE_INSENSITIVE);
     private static final Set<String> ENDED_STATUSES = Set.of("inactive", "completed", "stopped");
 
     private DeviceReader() {}

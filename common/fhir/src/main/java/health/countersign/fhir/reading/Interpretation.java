@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The assessment of a result. The laboratory's own interpretation takes precedence over the reference range. */
 record Interpretation(String description, Severity severity) {
@@ -70,6 +71,10 @@ record Interpretation(String description, Severity severity) {
             Map.entry("ll", "LL"),
             Map.entry("h", "H"),
             Map.entry("l", "L"));
+
+    /** These words in the type of a range say that its values are not the normal ones. */
+    private static final Pattern ABNORMAL_RANGE_TYPE =
+            Pattern.compile("(?i)\\b(critical|panic|toxic|abnormal|high|low|positive)\\b");
 
     /** The assessment of one value. A number without a flag or a comparable range is unassessed. */
     private record Part(String description, Severity severity, boolean isUnassessed) {}
@@ -148,6 +153,9 @@ record Interpretation(String description, Severity severity) {
     /** C-CDA documents also list the ranges of abnormal values, with their interpretation as the type. */
     private static boolean listsAbnormalValues(JsonNode range) {
         return codesIn(range.path("type"), SYSTEMS).stream()
-                .anyMatch(code -> CRITICAL.contains(code) || ABNORMAL.contains(code));
+                        .anyMatch(code -> CRITICAL.contains(code) || ABNORMAL.contains(code))
+                || ABNORMAL_RANGE_TYPE
+                        .matcher(formatConcept(range.path("type")))
+                        .find();
     }
 }

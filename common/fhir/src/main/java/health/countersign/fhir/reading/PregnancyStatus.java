@@ -62,7 +62,7 @@ public final class PregnancyStatus {
     /**
      * Finds the last date on which the patient was not, or no longer, pregnant.
      *
-     * @param resources the committed resources of the record, without those that were entered in error
+     * @param resources the committed resources that can end a pregnancy, without those that were entered in error
      */
     public PregnancyStatus(List<JsonNode> resources, ReadingContext context) {
         this.context = context;
@@ -95,7 +95,7 @@ public final class PregnancyStatus {
 
     private static String endDate(JsonNode resource, ReadingContext context) {
         return switch (statementOf(resource)) {
-            case NOT_PREGNANT -> ClinicalTime.dateOf(resource);
+            case NOT_PREGNANT -> when(!Uncertainty.isDoubted(resource), ClinicalTime.dateOf(resource));
             case PREGNANT -> when(Resolution.of(resource, context).isPast(), Resolution.abatementDate(resource));
             case NONE -> "";
         };
@@ -110,6 +110,7 @@ public final class PregnancyStatus {
         JsonNode period = resource.path("effectivePeriod");
         return Resolution.of(resource, context).isPast()
                 || (context.hasEnded(period)
+                        && !Uncertainty.isDoubted(resource)
                         && !FhirDate.dayOf(text(period, "start")).equals(FhirDate.dayOf(text(period, "end"))));
     }
 

@@ -24,7 +24,11 @@ enum RangePosition {
     static RangePosition of(JsonNode result, List<JsonNode> ranges) {
         JsonNode quantity = quantityOf(result);
         if (!quantity.path("value").isNumber()) {
-            return NOT_COMPARED;
+            // A number with a unit or an ambiguous separator is not parsed, and must not look as if it were in range.
+            return !FhirJson.many(result, "referenceRange").isEmpty()
+                            && RangeTextParser.startsWithNumber(text(result, "valueString"))
+                    ? UNKNOWN
+                    : NOT_COMPARED;
         }
         List<RangePosition> positions = ranges.stream()
                 .map(range -> hasLimit(range) ? range : RangeTextParser.parseRange(text(range, "text"), quantity))

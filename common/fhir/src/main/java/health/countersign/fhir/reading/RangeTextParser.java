@@ -25,11 +25,16 @@ final class RangeTextParser {
     /** The separator in 150,000 or 4.500 can mark decimals or thousands. */
     private static final Pattern AMBIGUOUS_NUMBER = Pattern.compile("[+-]?[1-9]\\d{0,2}(,\\d{3}|\\.\\d00)");
 
+    private static final Pattern LEADING_NUMBER = Pattern.compile("[<>≤≥= ]*[+-]?\\.?\\d");
     private static final Pattern NOT_NUMERIC = Pattern.compile("[^\\d.,]");
     private static final Map<String, String> COMPARATORS =
             Map.of("≤", "<=", "≥", ">=", "up to", "<=", "less than", "<", "greater than", ">");
 
     private RangeTextParser() {}
+
+    static boolean startsWithNumber(String text) {
+        return LEADING_NUMBER.matcher(text).lookingAt();
+    }
 
     /** Parses a number with an optional comparator into a Quantity without a unit, or returns a missing node. */
     static JsonNode parseQuantity(String text) {

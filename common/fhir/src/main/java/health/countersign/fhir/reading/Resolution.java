@@ -37,7 +37,8 @@ record Resolution(boolean isPast, String label) {
     /** The words with which an {@code abatementString} says that there is no end. */
     private static final Pattern NO_END = Pattern.compile(
             "(no|not|none|never|n/?a|unk(nown)?|ongoing|current|active|present|still|continu(es|ing)"
-                    + "|persist(s|ent|ing)|chronic|unresolved|false)\\b",
+                    + "|persist(s|ent|ing)|chronic|unresolved|lifelong|permanent|indefinite(ly)?"
+                    + "|to (date|present)|false)\\b",
             Pattern.CASE_INSENSITIVE);
 
     static Resolution of(JsonNode resource, ReadingContext context) {
@@ -80,7 +81,9 @@ record Resolution(boolean isPast, String label) {
         }
         String wording = firstOf(
                 text(abatement.value()), DataTypeFormatter.formatValue(abatement.type(), abatement.value(), context));
-        return !wording.isEmpty() && !NO_END.matcher(wording.strip()).lookingAt();
+        return !wording.isEmpty()
+                && !NO_END.matcher(wording.strip()).lookingAt()
+                && !PLACEHOLDER.matcher(wording.strip()).matches();
     }
 
     private static String contradiction(JsonNode resource, String status, ReadingContext context) {

@@ -61,8 +61,10 @@ record BannerFormatter(PatientChart chart, TwoColumnLayout layout, SectionWriter
 
     /** A status that is observed repeatedly is shown once, with its newest value and any earlier values that differ. */
     private void writeAlerts() {
-        PregnancyStatus pregnancy = new PregnancyStatus(
-                chart.entries().stream().map(ChartEntry::resource).toList(), chart.context());
+        // If linked cards contradict each other, "not pregnant" may be about another person.
+        List<ChartEntry> evidence = chart.isOnePerson() ? chart.entries() : List.of();
+        PregnancyStatus pregnancy =
+                new PregnancyStatus(evidence.stream().map(ChartEntry::resource).toList(), chart.context());
         List<ChartEntry> all = concat(
                 withPending(chart.entries(), entry -> chart.isAlert(entry) || pregnancy.isCurrent(entry.resource())),
                 implants());

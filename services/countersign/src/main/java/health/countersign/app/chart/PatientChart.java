@@ -139,7 +139,7 @@ public final class PatientChart {
                 contextOf(entry.card()));
     }
 
-    private boolean isOnePerson() {
+    boolean isOnePerson() {
         return all("flags").stream().noneMatch(flag -> text(flag, "code").equals("link-contradictory"));
     }
 

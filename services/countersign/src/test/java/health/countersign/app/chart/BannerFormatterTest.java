@@ -28,6 +28,16 @@ class BannerFormatterTest {
     }
 
     @Test
+    void denialDoesNotEndAPregnancyIfLinkedCardsContradictEachOther() {
+        ObjectNode card = cardWith(
+                PREGNANCY_STATUS.formatted("a", "Pregnant", "2026-12-01"),
+                PREGNANCY_STATUS.formatted("b", "Not pregnant", "2026-12-02"));
+        card.withArray("flags").addObject().put("code", "link-contradictory");
+
+        assertThat(render(card)).contains("ALERTS Pregnancy status Pregnant");
+    }
+
+    @Test
     void implantWithAStatementOfUseIsListedOnce() {
         String device = """
             {"resourceType": "Device", "id": "d", "type": {"text": "Pacemaker"}, "patient": {"display": "Ann"}}""";
@@ -39,6 +49,10 @@ class BannerFormatterTest {
     }
 
     private static String render(String... resources) {
+        return render(cardWith(resources));
+    }
+
+    private static ObjectNode cardWith(String... resources) {
         ObjectNode card = JsonNodeFactory.instance.objectNode().put("card", "a");
         for (String json : resources) {
             JsonNode resource = PatientChart.parse(json.getBytes(StandardCharsets.UTF_8));
@@ -48,6 +62,10 @@ class BannerFormatterTest {
                     .put("id", resource.path("id").asText())
                     .set("resource", resource);
         }
+        return card;
+    }
+
+    private static String render(ObjectNode card) {
         PatientChart chart =
                 new PatientChart(path -> path.equals("/v1/cards/a") ? card : MissingNode.getInstance(), "a", CLOCK);
         TwoColumnLayout layout = new TwoColumnLayout(100);
