@@ -1,6 +1,7 @@
 package health.countersign.gateway.delivery;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.FhirDecimals;
@@ -18,7 +19,9 @@ import java.util.stream.Stream;
  */
 public interface FhirServer {
     /** A JSON mapper that preserves the precision of decimals: 7.20 stays 7.20. */
-    JsonMapper JSON = FhirDecimals.exactMapper(new JsonFactory()).build();
+    JsonMapper JSON = FhirDecimals.exactMapper(new JsonFactory())
+            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+            .build();
 
     /**
      * Returns all resources that a search matches or includes, from all pages. Fails if there are more than 10,000.
