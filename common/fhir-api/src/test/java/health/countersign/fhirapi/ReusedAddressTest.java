@@ -9,9 +9,12 @@ import health.countersign.rules.resource.ResourceVersionPolicy;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests exports that use one UUID for different resources, and exports that give one resource new UUIDs. */
 class ReusedAddressTest extends NightlyExportFixture {
@@ -44,6 +47,69 @@ class ReusedAddressTest extends NightlyExportFixture {
         assertThat(driver.send(A, List.of(post(7, statement(1, "Warfarin")))).get(0))
                 .as("a later request that omits the Patient")
                 .startsWith("422 reference-ambiguous");
+        String relative = statement(1, "Warfarin").replace("urn:uuid:", "Patient/");
+        assertThat(importFile(List.of(post(8, relative)))).containsExactly("422");
+    }
+
+    @Test
+    void entriesOfARefusedPatientDoNotGoToAnotherPatientWithHerUuid() {
+        send(A, export(0, CLEO, "Levetiracetam"));
+        String invalid = "'unknown':1,'name'";
+
+        assertThat(send(A, export(0, DAGNY.replace("'name'", invalid), "Sertraline")))
+                .doesNotContain(WRITTEN);
+        assertThat(drugsByPatient()).containsExactly("Cleo Levetiracetam");
+        assertThat(send(A, export(0, CLEO.replace("'name'", invalid), "Warfarin")))
+                .as("the same person")
+                .endsWith(WRITTEN, WRITTEN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // The address, then the code, time, value and status of the second result, and the number of entries.
+        "urn, Potassium, 01T14, 6.9, final, 2",
+        "urn, Potassium, 01T08, 6.9, final, 1",
+        "urn, Sodium, 01T08, 4.0, final, 2",
+        "urn, Sodium, 01T08, 4.0, corrected, 1",
+        "uuid, Sodium, 01T08, 4.0, final, 1",
+        "uuid, Potassium, 02T08, 4.0, final, 1",
+        "uuid, Sodium, 01T08, 140, final, 2",
+        "uuid, Potassium, 01T14, 6.9, final, 2",
+        "url, Sodium, 02T08, 140, final, 1",
+        "plain, Potassium, 02T08, 6.9, final, 2",
+        "plain, Potassium, 02T08, 4.0, final, 1",
+        "plain, Potassium, 02T08, 6.9, corrected, 1"
+    })
+    void tellsACorrectionFromAnotherResult(
+            String address, String code, String time, String value, String status, int entries) {
+        String id = address.equals("plain") ? "17" : uuid(9).replace("urn:uuid:", "");
+        String url = Map.of("urn", uuid(9), "url", EHR + "Observation/" + id).getOrDefault(address, "");
+        String first = potassium(1, "4.0")
+                .replace("'status'", "'id':'" + id + "','status'")
+                .replace("03-01", "03-01T08:00:00Z");
+        String second = first.replace("Potassium", code)
+                .replace("01T08", time)
+                .replace("4.0", value)
+                .replace("final", status);
+        send(A, List.of(post(1, CLEO), post(url, first)));
+
+        assertThat(send(A, List.of(post(1, CLEO), post(url, second)))).containsExactly("200", WRITTEN);
+        assertThat(send(A, List.of(post(1, CLEO), post(url, second)))).containsOnly("200");
+        assertThat(stored(A)).filteredOn(line -> line.startsWith("Observation")).hasSize(entries);
+    }
+
+    @Test
+    void statementIsNotDuplicatedIfItsDrugCameInAnEarlierBundle() {
+        ObjectNode drug = post("", "{'resourceType':'Medication','id':'m','code':{'text':'Warfarin'}}");
+        ObjectNode undated = post(
+                "",
+                ("{'resourceType':'MedicationStatement','id':'s','status':'active',"
+                                + "'medicationReference':{'reference':'Medication/m'},'subject':{'reference':'%s'}}")
+                        .formatted(uuid(1).replace("urn:uuid:", "Patient/")));
+        importFile(List.of(post(1, CLEO), drug, undated));
+
+        assertThat(importFile(List.of(undated))).containsExactly("200");
+        assertThat(drugsByPatient()).containsExactly("Cleo Warfarin");
     }
 
     @Test
@@ -144,6 +210,29 @@ class ReusedAddressTest extends NightlyExportFixture {
     }
 
     @Test
+    void oldDocumentThatIsImportedAgainDoesNotRestartAStoppedDrug() {
+        String active = statement(1, "Warfarin");
+        List<List<ObjectNode>> documents =
+                List.of(document(1, active), document(2, active), document(3, active.replace("active", "stopped")));
+        documents.forEach(this::importFile);
+
+        assertThat(documents).allSatisfy(again -> assertThat(importFile(again)).containsOnly("200"));
+        assertThat(importFile(document(4, active))).containsExactly("200", WRITTEN, WRITTEN);
+    }
+
+    @Test
+    void restrictedDrugThatIsListedAgainStaysRestricted() {
+        driver.consortium().amend(members -> members);
+        String open = statement(1, "Sertraline");
+        String restricted = open.replace("'status'", "'meta':{'security':[{'code':'R'}]},'status'");
+        importFile(List.of(post(1, CLEO), post(2, restricted)));
+        importFile(List.of(post(1, CLEO), post(3, restricted.replace("active", "stopped"))));
+
+        assertThat(importFile(List.of(post(1, CLEO), post(4, open)))).containsExactly("200", WRITTEN);
+        assertThat(stored(A, "/meta/security/0/code")).containsOnly("MedicationStatement R v1", "Patient v1");
+    }
+
+    @Test
     void repeatedExportDoesNotUndoARestriction() {
         driver.consortium().amend(members -> members);
         String open = statement(1, "Sertraline");
@@ -200,6 +289,14 @@ class ReusedAddressTest extends NightlyExportFixture {
                                 .replace(
                                         "CodeableConcept':{'text':''}",
                                         "Reference':{'reference':'%s'}".formatted(uuid(base + 2)))));
+    }
+
+    /** Returns Cleo's document of one day, in which all entries but the Patient have new UUIDs. */
+    private static List<ObjectNode> document(int day, String statement) {
+        String composition = ("{'resourceType':'Composition','status':'final','date':'2026-03-0%d',"
+                        + "'subject':{'reference':'%s'},'section':[{'entry':[{'reference':'%s'}]}]}")
+                .formatted(day, uuid(1), uuid(10 + day));
+        return List.of(post(1, CLEO), post(10 + day, statement), post(20 + day, composition));
     }
 
     private static String patient(String given, String birthDate) {

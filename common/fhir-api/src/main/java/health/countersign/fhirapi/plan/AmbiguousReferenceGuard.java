@@ -1,10 +1,13 @@
 package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
+import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.DirectoryContentPolicy;
+import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.ResourceVersionPolicy;
 import health.countersign.store.entry.PatientIdOrIdentifierKey;
 import health.countersign.store.entry.PatientIndex;
@@ -26,13 +29,12 @@ final class AmbiguousReferenceGuard {
     private static final int MAX_CARDS = 100;
 
     private final ResourceRepository resources;
-    private final String baseUrl;
+    private final Sender sender;
     private final Map<String, Boolean> ambiguousIds = new HashMap<>();
 
-    /** @param baseUrl the URL of this server, whose own ids are never ambiguous */
-    AmbiguousReferenceGuard(ResourceRepository resources, String baseUrl) {
-        this.baseUrl = baseUrl;
+    AmbiguousReferenceGuard(ResourceRepository resources, Sender sender) {
         this.resources = resources;
+        this.sender = sender;
     }
 
     /** Checks the references between the entries of a Bundle. Call this method after the entries are parsed. */
@@ -75,9 +77,7 @@ final class AmbiguousReferenceGuard {
      * @throws ProblemException if different people were imported with this address
      */
     void checkStoredPatients(String address) {
-        if (address.startsWith(baseUrl + "/")
-                || (!address.startsWith(UUID_URN)
-                        && FhirReference.patientIdInUrl(address).isEmpty())) {
+        if (!mayBeSourceAddressOfPatient(address)) {
             return;
         }
         String last = address.substring(Math.max(address.lastIndexOf('/'), address.lastIndexOf(':')) + 1);
@@ -86,6 +86,45 @@ final class AmbiguousReferenceGuard {
             throw problem("The resource refers to " + address + ", but different patients were imported with that"
                     + " address. Send the Patient in the same Bundle, or refer to it by its id on this server.");
         }
+    }
+
+    /** This server's own ids are never ambiguous. In an imported file, a relative reference has the source's id. */
+    private boolean mayBeSourceAddressOfPatient(String address) {
+        if (address.startsWith(PATIENT + "/")) {
+            return sender.lenient()
+                    && sender.card().isEmpty()
+                    && FhirReference.isUuid(address.substring(PATIENT.length() + 1));
+        }
+        return !address.startsWith(sender.baseUrl() + "/")
+                && (address.startsWith(UUID_URN)
+                        || FhirReference.patientIdInUrl(address).isPresent());
+    }
+
+    /**
+     * Refuses the entries that were assigned to another person's card, because the Patient in their Bundle was refused
+     * and that person has the same address. Call this method after the entries are assigned to cards.
+     */
+    void checkRefusedPatients(BundlePlanningWorkspace plans) {
+        Map<CardId, EntryDecision> wrongCards = new HashMap<>();
+        for (EntryPlanState each : plans.all()) {
+            if (each.entry.type().equals(PATIENT)
+                    && each.decision.isPresent()
+                    && each.card == null
+                    && each.known.isEmpty()) {
+                plans.findStored(FhirReference.of(each.path()))
+                        .filter(stored -> each.entry
+                                .resource()
+                                .flatMap(FhirJsonCodec::tryRead)
+                                .filter(sent -> ResourceVersionPolicy.isSamePatient(resources.tree(stored), sent))
+                                .isEmpty())
+                        .ifPresent(stored -> wrongCards.put(stored.card(), each.finalDecision()));
+            }
+        }
+        plans.forEachUndecided(each -> {
+            if (wrongCards.containsKey(each.card) && !each.entry.type().equals(PATIENT)) {
+                each.respondWith(BundleResponseEntryBuilder.withoutPatient(wrongCards.get(each.card)));
+            }
+        });
     }
 
     private boolean belongsToDifferentPeople(String id) {

@@ -47,6 +47,7 @@ public final class BundlePlanner {
         identification.identifyAll();
         EntryCardAssigner cards = new EntryCardAssigner(resources, sender, plans, matcher);
         cards.assignAll();
+        new AmbiguousReferenceGuard(resources, sender).checkRefusedPatients(plans);
         new RepeatedExportMatcher(resources, sender.caller(), plans, versions).matchAll(cards);
         identification.matchDependentConditions();
         decisions.decideAll(cards);

@@ -53,7 +53,7 @@ final class EntryIdentityResolver {
         this.people = new PatientCardFinder(session, bundle.sender().caller().organization());
         this.links = new BundleReferenceResolver(bundle.entries(), resources, bundle.sender());
         this.conditions = new ConditionalWriteSearchRunner(session, bundle, links);
-        this.ambiguity = new AmbiguousReferenceGuard(resources, bundle.sender().baseUrl());
+        this.ambiguity = new AmbiguousReferenceGuard(resources, bundle.sender());
         this.responses = bundle.sender().responses();
         this.guard = new PatientTokenWriteGuard(resources, bundle.sender());
     }

@@ -91,7 +91,22 @@ final class RepeatedExportMatcher {
         matchTargetsFirst(located.stream()
                 .filter(each -> isCandidate(each) && cards.opening(each).isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new)));
-        restoreSupersededStatements();
+        if (located.stream().noneMatch(this::isStoredDocument)) {
+            restoreSupersededStatements();
+        }
+    }
+
+    /** A document that was imported before says nothing new, even if later documents contradict it. */
+    private boolean isStoredDocument(EntryPlanState entryPlan) {
+        return entryPlan.entry.type().equals("Composition")
+                && entryPlan
+                        .entryLocation
+                        .known()
+                        .filter(stored -> resources
+                                .tree(stored)
+                                .path("date")
+                                .equals(entryPlan.tree().path("date")))
+                        .isPresent();
     }
 
     private boolean isCandidate(EntryPlanState entryPlan) {
@@ -186,6 +201,8 @@ final class RepeatedExportMatcher {
                 if (other != null && other.ord() > stored.version().ord()) {
                     relocate(entryPlan, unused);
                     entryPlan.repeatsStored = false;
+                    entryPlan.keptLabel = new UpdateClassifier(resources, stored, caller.organization())
+                            .labelToKeep(resources.session(), entryPlan.tree(), Optional.empty());
                 }
             }
         });

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 /** Decides whether a Bundle entry is a version of another resource that has the same address on the same card. */
 final class SourceVersionComparator {
     private static final String PATIENT = "Patient";
+    private static final String DRUG = "medicationCodeableConcept";
 
     private final ResourceRepository resources;
     private final BundlePlanningWorkspace plans;
@@ -29,20 +30,30 @@ final class SourceVersionComparator {
 
     /** Compares an entry with a resource that an earlier request wrote to the card. */
     boolean isVersion(SourceResourceIdentity source, EntryPlanState entryPlan, CardId card, JsonNode earlier) {
-        if (entryPlan.entry.type().equals(PATIENT) || (source.isGlobal() && !source.isUuid())) {
+        boolean hasSourceUrl =
+                SourceResourceIdentity.isGlobalUrl(entryPlan.entry.fullUrl()) && !entryPlan.hasPlaceholderUrl();
+        if (entryPlan.entry.type().equals(PATIENT) || hasSourceUrl) {
             return true;
         }
-        JsonNode sent = withSentDrug(entryPlan);
+        JsonNode sent = withSentDrug(entryPlan, Optional.of(card));
         JsonNode stored = withStoredDrug(card, earlier);
-        return source.isUuid()
+        // A drug that is known on one side only is not a difference.
+        return sent.has(DRUG) == stored.has(DRUG)
+                ? isVersion(source, entryPlan, stored, sent)
+                : isVersion(source, entryPlan, earlier, entryPlan.tree());
+    }
+
+    private static boolean isVersion(
+            SourceResourceIdentity source, EntryPlanState entryPlan, JsonNode stored, JsonNode sent) {
+        return source.isGlobal()
                 ? ResourceVersionPolicy.isVersion(stored, sent, entryPlan.hasPlaceholderUrl())
-                : ResourceIdCollisionDetector.isLikelyMatch(sent, stored);
+                : ResourceVersionPolicy.isVersionByPlainId(stored, sent);
     }
 
     /** Compares two entries of the Bundle. */
     boolean isVersion(SourceResourceIdentity source, EntryPlanState entryPlan, EntryPlanState other) {
-        JsonNode sent = withSentDrug(entryPlan);
-        JsonNode rival = withSentDrug(other);
+        JsonNode sent = withSentDrug(entryPlan, Optional.ofNullable(entryPlan.card));
+        JsonNode rival = withSentDrug(other, Optional.ofNullable(other.card));
         return entryPlan.entry.type().equals(PATIENT)
                 || (ResourceVersionPolicy.isVersionInOneBundle(sent, rival)
                         && (source.isGlobal() || ResourceIdCollisionDetector.isLikelyMatch(sent, rival)));
@@ -56,11 +67,13 @@ final class SourceVersionComparator {
                         .map(resources::tree));
     }
 
-    private JsonNode withSentDrug(EntryPlanState entryPlan) {
+    private JsonNode withSentDrug(EntryPlanState entryPlan, Optional<CardId> card) {
         return ResourceVersionPolicy.withDrug(
                 entryPlan.tree(),
                 reference -> Optional.ofNullable(medications().get(reference))
-                        .or(() -> plans.findStored(FhirReference.of(reference), Optional.ofNullable(entryPlan.card))
+                        .or(() -> plans.findStored(FhirReference.of(reference), card)
+                                .or(() -> card.flatMap(
+                                        own -> new ReferencedResourceLookup(resources, own).find(reference)))
                                 .map(resources::tree)));
     }
 

@@ -102,12 +102,21 @@ public final class ResourceIdCollisionDetector {
         return start(one).isPresent() && (sameStart(one, other) || day(one).equals(day(other)));
     }
 
+    /** Returns whether both resources have a time of day, and start at different times. */
+    static boolean startAtDifferentTimes(JsonNode one, JsonNode other) {
+        return startText(one).length() > DAY && startText(other).length() > DAY && !sameStart(one, other);
+    }
+
     private static String day(JsonNode resource) {
-        String text = when(resource)
+        String text = startText(resource);
+        return text.substring(0, Math.min(text.length(), DAY));
+    }
+
+    private static String startText(JsonNode resource) {
+        return when(resource)
                 .map(when -> when.isTextual() ? when : when.path("start"))
                 .map(JsonNode::asText)
                 .orElse("");
-        return text.substring(0, Math.min(text.length(), DAY));
     }
 
     private static Optional<JsonNode> when(JsonNode resource) {

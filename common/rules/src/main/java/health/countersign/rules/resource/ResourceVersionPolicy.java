@@ -8,6 +8,7 @@ import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.fhir.value.FieldPath;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -22,9 +23,16 @@ public final class ResourceVersionPolicy {
     private static final String STATUS = "status";
     private static final String VERSION_ID = "/meta/versionId";
     private static final String LAST_UPDATED = "/meta/lastUpdated";
-    private static final Set<String> EVENT_TYPES =
-            Set.of("Observation", "DiagnosticReport", "Procedure", "Immunization", "MedicationAdministration");
-    private static final Set<String> FINAL_STATUSES = Set.of("final", "completed");
+    private static final Set<String> EVENT_TYPES = Set.of(
+            "Observation",
+            "DiagnosticReport",
+            "Procedure",
+            "Immunization",
+            "MedicationAdministration",
+            "MedicationDispense",
+            "Encounter");
+    private static final Set<String> FINAL_STATUSES = Set.of("final", "completed", "finished");
+    private static final Set<String> CORRECTED_STATUSES = Set.of("amended", "corrected");
     private static final List<String> STATUS_FIELDS = List.of(STATUS, "clinicalStatus", "verificationStatus");
 
     private ResourceVersionPolicy() {}
@@ -42,11 +50,23 @@ public final class ResourceVersionPolicy {
                 || ResourceIdCollisionDetector.shareIdentifier(earlier, later)) {
             return true;
         }
-        boolean revisedDiagnosis =
-                !placeholder && type(later).equals("Condition") && ResourceIdCollisionDetector.sameDay(earlier, later);
-        return !ResourceIdCollisionDetector.contradict(earlier, later)
-                && (revisedDiagnosis || !codesDiffer(earlier, later))
-                && !areSeparateEvents(earlier, later);
+        if (ResourceIdCollisionDetector.contradict(earlier, later)) {
+            return false;
+        }
+        if (placeholder && !CORRECTED_STATUSES.contains(later.path(STATUS).asText())) {
+            return !codesDiffer(earlier, later) && !areSeparateEvents(earlier, later);
+        }
+        // A correction changes the code, the time or the value. Two such changes at once show another fact.
+        boolean sameValue = values(earlier).equals(values(later));
+        return codesDiffer(earlier, later)
+                ? sameValue && ResourceIdCollisionDetector.sameDay(earlier, later)
+                : sameValue || !areSeparateEvents(earlier, later);
+    }
+
+    /** Returns whether a resource is a version of one that was sent earlier with the same plain id, such as 17. */
+    public static boolean isVersionByPlainId(JsonNode earlier, JsonNode later) {
+        return ResourceIdCollisionDetector.isLikelyMatch(earlier, later)
+                && isVersion(earlier, later, /* placeholder= */ false);
     }
 
     /**
@@ -111,14 +131,24 @@ public final class ResourceVersionPolicy {
                 : Collections.disjoint(codes, others);
     }
 
-    /** A finished event does not move to another day without a status that reports the correction. */
+    /** A finished event does not move to another time without a status that reports the correction. */
     private static boolean areSeparateEvents(JsonNode one, JsonNode other) {
         return EVENT_TYPES.contains(type(one))
                 && Stream.of(one, other)
                         .allMatch(event -> FINAL_STATUSES.contains(
                                         event.path(STATUS).asText())
                                 && ResourceIdCollisionDetector.start(event).isPresent())
-                && !ResourceIdCollisionDetector.sameDay(one, other);
+                && (!ResourceIdCollisionDetector.sameDay(one, other)
+                        || ResourceIdCollisionDetector.startAtDifferentTimes(one, other));
+    }
+
+    /** Returns the {@code value[x]} elements of a result and of its components. */
+    private static List<JsonNode> values(JsonNode resource) {
+        return Stream.concat(Stream.of(resource), resource.path("component").valueStream())
+                .flatMap(JsonNode::propertyStream)
+                .filter(field -> field.getKey().startsWith("value"))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     private static boolean bothDiffer(JsonNode one, JsonNode other, String pointer) {

@@ -117,7 +117,7 @@ final class ExportedResourceVersionMerger {
                     && ResourceIdCollisionDetector.isLikelyMatch(before, after);
         }
         return subjects(other, Long::toString).equals(subjects(resource, Long::toString))
-                && ResourceIdCollisionDetector.isLikelyMatch(before, after);
+                && ResourceVersionPolicy.isVersionByPlainId(before, after);
     }
 
     private JsonNode readWithDrug(long resource) {

@@ -117,10 +117,12 @@ final class RepeatedEntryMatcher {
         if (later.sharesBundleWith(earlier) || (later.isMedication() && !hasOwner)) {
             return ResourceVersionPolicy.isVersionInOneBundle(before, after);
         }
-        boolean hasServerUrl = IdScopeResolver.uuidUrl(later).isEmpty()
-                && IdScopeResolver.ADDRESS.matcher(later.fullUrl()).matches();
-        return (hasServerUrl && !isShared(later))
-                || ResourceVersionPolicy.isVersion(
+        if (IdScopeResolver.ADDRESS.matcher(later.fullUrl()).matches() && !isShared(later)) {
+            return true;
+        }
+        return IdScopeResolver.uuidUrl(later).isEmpty() && later.fullUrl().isEmpty()
+                ? ResourceVersionPolicy.isVersionByPlainId(before, after)
+                : ResourceVersionPolicy.isVersion(
                         before, after, later.fullUrl().startsWith(IdScopeResolver.UUID_PREFIX));
     }
 

@@ -85,6 +85,18 @@ class RepeatedEntryMatcherTest {
         assertThat(firstBatch()).hasSize(3);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "urn:uuid:abcdef00-1111-4222-8333-000000000002"})
+    void resultsOfTwoTimesWithOneAddressAreBothSent(String fullUrl) throws IOException {
+        String result = "{'resourceType':'Observation','id':'1','status':'final','code':{'text':'K'},"
+                + "'effectiveDateTime':'2026-03-01T%s:00:00Z','valueString':'%s','subject':{'reference':'%s'}}";
+        String patient = UUIDS.formatted(1);
+        write("a.json", bundle(entry(patient, CLEO), entry(fullUrl, result.formatted("08", "6.9", patient))));
+        write("b.json", bundle(entry(patient, CLEO), entry(fullUrl, result.formatted("14", "4.0", patient))));
+
+        assertThat(TestRecords.resources(folder)).hasSize(3);
+    }
+
     @Test
     void resourcesOfTwoFilesWithOneUuidAreSentSeparately() throws IOException {
         write("a.json", export(UUIDS, CLEO, "Warfarin"));
