@@ -7,6 +7,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.importgap.ImportGapFactory;
 import health.countersign.member.runtime.StoreExecutor;
@@ -14,6 +15,8 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.Problems;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.audit.AuditAction;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ImportGap;
 import health.countersign.store.entry.ImportGapTable;
@@ -23,6 +26,7 @@ import health.countersign.store.entry.PatientIndex;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
+import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -35,7 +39,7 @@ import java.util.stream.Stream;
  * The endpoints with which importers report clinical entries that were not stored, and with which users dismiss the
  * resulting notices. The reports stay at this organization.
  */
-record ImportGapApi(LocalMember self, StoreExecutor store) {
+record ImportGapApi(LocalMember self, StoreExecutor store, AccessAuditor auditor) {
     private static final int MAX_CARDS_PER_IDENTIFIER = 100;
     private static final String GAPS = "gaps";
 
@@ -61,10 +65,19 @@ record ImportGapApi(LocalMember self, StoreExecutor store) {
     private void dismiss(RoutingContext context) {
         Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.WRITE, self.id());
         CardId card = RequestParameterParser.card(context);
-        handle(context, fields -> fields.values(GAPS, Digest::new), (session, ids) -> {
-            requirePatient(session, card);
-            new ImportGapTable(session).dismiss(card, ids, caller.subject());
-        });
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        respond(
+                context,
+                parse(context, fields -> fields.values(GAPS, Digest::new))
+                        .compose(ids -> auditor.recordSelected(
+                                caller,
+                                session -> {
+                                    requirePatient(session, card);
+                                    new ImportGapTable(session).dismiss(card, ids, caller.subject());
+                                    return List.of(card);
+                                },
+                                AuditAction.GAP_DISMISSAL,
+                                purpose)));
     }
 
     private void replaceOfMessage(RoutingContext context) {
@@ -85,11 +98,17 @@ record ImportGapApi(LocalMember self, StoreExecutor store) {
 
     private <T> void handle(
             RoutingContext context, Function<StrictObjectReader, T> parser, BiConsumer<SqlSession, T> update) {
-        JsonBodyParser.tree(context)
-                .map(tree -> StrictObjectReader.read(tree, parser))
-                .compose(request -> store.update(session -> update.accept(session, request)))
-                .compose(v -> context.response().setStatusCode(204).end())
-                .onFailure(context::fail);
+        respond(
+                context,
+                parse(context, parser).compose(request -> store.update(session -> update.accept(session, request))));
+    }
+
+    private static <T> Future<T> parse(RoutingContext context, Function<StrictObjectReader, T> parser) {
+        return JsonBodyParser.tree(context).map(tree -> StrictObjectReader.read(tree, parser));
+    }
+
+    private static void respond(RoutingContext context, Future<Void> update) {
+        update.compose(v -> context.response().setStatusCode(204).end()).onFailure(context::fail);
     }
 
     /** Returns the cards to which a message has written. If there are none, returns the cards with its identifiers. */

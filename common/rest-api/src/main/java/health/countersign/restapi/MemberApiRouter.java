@@ -81,7 +81,7 @@ public record MemberApiRouter(
         new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
         mountBillingQueries(router);
         new MessageReadApi(self, store, clock, auditor).mount(router);
-        new ImportGapApi(self, store).mount(router);
+        new ImportGapApi(self, store, auditor).mount(router);
         proofApi().mount(router);
         amendmentApi().mount(router);
         new AmendmentActivationApi(self, store, amendments).mount(router);

@@ -1,6 +1,7 @@
 package health.countersign.server;
 
 import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpRequest;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a chart reports the imported entries that were not stored. */
@@ -78,6 +80,47 @@ class ImportGapIT extends MemberApiTestBase {
         assertThat(flags(OWN, card)).contains("Asthma lost.");
         expect(204, post(OWN, "/v1/message-gaps", report.put("gaps", List.of())));
         assertThat(flags(OWN, card)).doesNotContain(CODE);
+    }
+
+    @Test
+    void dismissalIsAuditedAsAWrite() {
+        String card = open(patient);
+        send(entry(invalid(flag(patient))));
+        String gap = read(OWN, "/v1/cards/" + card)
+                .getJsonArray("flags")
+                .getJsonObject(0)
+                .getString("gap");
+
+        expect(204, post(OWN, "/v1/cards/" + card + "/import-gaps/dismissal", json("{gaps: [?]}", gap)));
+
+        assertThat(flags(OWN, card)).doesNotContain(CODE);
+        assertThat(objects(read(OWN, "/v1/cards/" + card + "/reads?writes=true"), "/reads"))
+                .filteredOn(event -> event.getString("what").equals("import gap dismissal"))
+                .extracting(event -> event.getString("action") + " " + event.getString("subject"))
+                .containsExactly("write test");
+    }
+
+    @Test
+    void gapAppliesToLinkedCardsUntilItsEntryIsStoredOnEither() {
+        String other = UUID.randomUUID().toString();
+        String card = open(patient);
+        open(other);
+        link(patient, other);
+        link(other, patient);
+        send(entry(invalid(flag(patient))));
+        String summary = "/fhir/Patient/" + other + "/$summary";
+
+        assertThat(get(OWN, summary).bodyAsString()).contains("Flag was not stored");
+
+        send(entry(flag(other).put("id", "dnr")));
+        assertThat(flags(OWN, card)).doesNotContain(CODE);
+        assertThat(get(OWN, summary).bodyAsString()).doesNotContain("Flag was not stored");
+    }
+
+    private static void link(String from, String to) {
+        JsonObject linked =
+                patient(from).put("link", List.of(json("{other: ?, type: 'seealso'}", reference("Patient/" + to))));
+        expect(200, await(request(OWN, HttpMethod.PUT, "/fhir/Patient/" + from).sendJsonObject(linked)));
     }
 
     @Test

@@ -28,20 +28,25 @@ class FhirReadingTest {
 
     @Test
     void reconcilesEveryExampleAsExpected() throws Exception {
-        assertThat(run("reconcile.mjs", READINGS.resolveSibling("../reconcile/lines.json"))).contains("fail 0");
+        assertThat(run("reconcile.mjs", READINGS.resolveSibling("../reconcile/lines.json")))
+                .contains("fail 0");
     }
 
     @Test
     void addingAnEntryHidesNoFactWithoutEvidence() throws Exception {
         ObjectMapper json = new ObjectMapper();
-        List<ChartScenario> scenarios = LongStream.range(0, 40).mapToObj(ChartScenario::new).toList();
+        List<ChartScenario> scenarios =
+                LongStream.range(0, 40).mapToObj(ChartScenario::new).toList();
         Path input = directory.resolve("scenarios.json");
-        json.writeValue(input.toFile(), scenarios.stream().map(ChartScenario::steps).toList());
+        json.writeValue(
+                input.toFile(), scenarios.stream().map(ChartScenario::steps).toList());
 
         JsonNode visible = json.readTree(run("visible-facts.mjs", input));
 
         for (int i = 0; i < scenarios.size(); i++) {
-            scenarios.get(i).verify(visible.get(i).valueStream().map(JsonNode::asText).toList());
+            scenarios
+                    .get(i)
+                    .verify(visible.get(i).valueStream().map(JsonNode::asText).toList());
         }
     }
 

@@ -117,7 +117,8 @@ class ReadingParityTest {
         JSON.writeValue(
                 input.toFile(),
                 Map.of("now", CLOCK.millis(), "timeZone", CLOCK.getZone().getId(), "records", samples));
-        return JSON.readTree(NodeJsModuleRunner.withVerifier(directory, SCRIPT, "reconciled-record.mjs").run(SCRIPT, List.of(input.toString())));
+        return JSON.readTree(NodeJsModuleRunner.withVerifier(directory, SCRIPT, "reconciled-record.mjs")
+                .run(SCRIPT, List.of(input.toString())));
     }
 
     private static JsonNode readInJava(Sample sample) throws IOException {
@@ -155,11 +156,20 @@ class ReadingParityTest {
                 context.zone());
         Stream<Stream<List<?>>> lines = Stream.of(Reconciler.FactList.values())
                 .flatMap(list -> record.lines(list).stream())
-                .map(line -> Stream.of(List.of(line.reading().title()), line.reading().labels(), line.reading().details(), line.reading().notes(),
-                        List.of(line.members().size(), line.variants().size(), line.reading().group())));
+                .map(line -> Stream.of(
+                        List.of(line.reading().title()),
+                        line.reading().labels(),
+                        line.reading().details(),
+                        line.reading().notes(),
+                        List.of(
+                                line.members().size(),
+                                line.variants().size(),
+                                line.reading().group())));
         Stream<Stream<List<?>>> results = record.results().stream()
-                .map(series -> Stream.of(series.latest().stream().map(Line::lead).toList(),
-                        List.of(series.latest().size() + series.others().size()), series.latest().get(0).reading().labels()));
+                .map(series -> Stream.of(
+                        series.latest().stream().map(Line::lead).toList(),
+                        List.of(series.latest().size() + series.others().size()),
+                        series.latest().get(0).reading().labels()));
         return Stream.concat(lines, results)
                 .map(parts -> parts.flatMap(List::stream).map(String::valueOf).collect(Collectors.joining(" · ")))
                 .toList();

@@ -17,6 +17,9 @@ public enum AuditAction {
     ERASURE,
     EMERGENCY;
 
+    /** The description of the entry for a user who dismisses notices about entries that an import did not store. */
+    public static final String GAP_DISMISSAL = "import gap dismissal";
+
     /** The actions that record a submitted change. Their descriptions have the form {@code <action> <change>}. */
     static final List<AuditAction> SUBMISSIONS = List.of(WRITE, CONSENT, LINK, HANDOVER);
 
@@ -31,7 +34,7 @@ public enum AuditAction {
         if (Stream.of("erasure ", "answer to erasure ").anyMatch(what::startsWith)) {
             return ERASURE;
         }
-        if (what.startsWith("withdrawal ")) {
+        if (what.startsWith("withdrawal ") || what.equals(GAP_DISMISSAL)) {
             return WRITE;
         }
         return SUBMISSIONS.stream()
