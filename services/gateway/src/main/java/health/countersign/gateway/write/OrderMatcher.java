@@ -24,6 +24,8 @@ record OrderMatcher(Map<String, ObjectNode> current, Consumer<ObjectNode> writer
     private static final String PRESCRIPTION = "MedicationRequest";
     private static final String AMBIGUOUS =
             "A later message ends or changes an order with this number, but may mean another order.";
+    private static final String OVERTAKEN =
+            "One message ends it, but another one, which arrived out of order, does not.";
 
     /**
      * The stored resources to update.
@@ -48,13 +50,25 @@ record OrderMatcher(Map<String, ObjectNode> current, Consumer<ObjectNode> writer
         return selectPrescription(entry, change, prescriptions, mayBeService);
     }
 
+    /**
+     * Marks a prescription that is still in effect if a delayed message disagrees with a newer one on its end. The
+     * newer message may be a routine update from a system that had not yet learned of the end.
+     *
+     * @param next the version that the message asks for, whether or not it was applied
+     */
+    void doubtIfOvertaken(SenderListing sender, ObjectNode before, ObjectNode next) {
+        if (isInEffect(before) != isInEffect(next) && sender.precedesAnySender(before)) {
+            doubt(List.of(current.get(UpdateBundleBuilder.path(next))), OVERTAKEN);
+        }
+    }
+
     private Selection selectService(
             ResourceUpdate entry, OrderChange change, List<ObjectNode> services, List<ObjectNode> prescriptions) {
         boolean named = change.detail() == Detail.NAMED;
         boolean mayBePrescription = prescriptions.stream().anyMatch(order -> hasConsistentNumbers(entry, order))
                 && (change.action() == Action.END || (!named && change.action() != Action.CREATE));
         if (mayBePrescription && (!named || services.isEmpty())) {
-            doubt(services);
+            doubt(services, AMBIGUOUS);
             return Selection.NOTHING;
         }
         if (services.isEmpty()) {
@@ -69,8 +83,11 @@ record OrderMatcher(Map<String, ObjectNode> current, Consumer<ObjectNode> writer
                 all.stream().filter(order -> hasConsistentNumbers(entry, order)).toList();
         List<ObjectNode> chosen =
                 candidates.stream().filter(order -> names(order, change)).toList();
-        if (chosen.isEmpty() && candidates.size() == 1 && !mayBeService && isMeant(entry, change, candidates.get(0))) {
-            chosen = candidates;
+        List<ObjectNode> closest = candidates.stream()
+                .filter(order -> candidates.size() == 1 || hasAllNumbers(entry, order))
+                .toList();
+        if (chosen.isEmpty() && closest.size() == 1 && !mayBeService && isMeant(entry, change, closest.get(0))) {
+            chosen = closest;
         }
         boolean namesService = mayBeService && !change.drugs().isEmpty();
         boolean alters = change.action() == Action.END || change.action() == Action.CHANGE;
@@ -82,7 +99,7 @@ record OrderMatcher(Map<String, ObjectNode> current, Consumer<ObjectNode> writer
                         .filter(order -> change.drugs().isEmpty() || names(order, change))
                         .forEach(others::add);
             }
-            doubt(others);
+            doubt(others, AMBIGUOUS);
         }
         if (chosen.isEmpty() && change.detail() != Detail.POSSIBLE_PRESCRIPTION) {
             reportUnknown(entry, change);
@@ -101,11 +118,13 @@ record OrderMatcher(Map<String, ObjectNode> current, Consumer<ObjectNode> writer
             case CREATE -> false;
             case CHANGE -> true;
             case REPEAT -> hasBothNumbers;
-            case END ->
-                hasBothNumbers
-                        && entry.identifiers().stream()
-                                .allMatch(number -> numbers(order).anyMatch(known -> Identifiers.same(known, number)));
+            case END -> hasBothNumbers && hasAllNumbers(entry, order);
         };
+    }
+
+    private static boolean hasAllNumbers(ResourceUpdate entry, JsonNode order) {
+        return entry.identifiers().stream()
+                .allMatch(number -> numbers(order).anyMatch(known -> Identifiers.same(known, number)));
     }
 
     private Stream<ObjectNode> withNumber(ResourceUpdate entry, String type) {
@@ -151,11 +170,15 @@ record OrderMatcher(Map<String, ObjectNode> current, Consumer<ObjectNode> writer
                 .map(name -> name.toLowerCase(Locale.ROOT));
     }
 
-    private void doubt(List<ObjectNode> orders) {
+    private static boolean isInEffect(JsonNode order) {
+        return order.path("status").asText().matches("active|on-hold|unknown");
+    }
+
+    private void doubt(List<ObjectNode> orders, String reason) {
         for (ObjectNode order : orders) {
-            if (order.path("status").asText().matches("active|on-hold|unknown")) {
+            if (isInEffect(order)) {
                 ObjectNode next = order.deepCopy();
-                Uncertainty.mark(next, AMBIGUOUS);
+                Uncertainty.mark(next, reason);
                 writer.accept(next);
             }
         }

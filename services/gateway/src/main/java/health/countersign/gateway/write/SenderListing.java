@@ -80,10 +80,16 @@ public record SenderListing(String organization, String sender, Optional<String>
 
     /** Returns whether a later message of this sender has already listed or withdrawn the resource. */
     public boolean isOlderThan(JsonNode resource) {
-        return all(resource)
-                .filter(this::isOwn)
-                .anyMatch(listing ->
-                        compare(sent.orElse(""), part(listing, "sent").asText()) < 0);
+        return all(resource).filter(this::isOwn).anyMatch(this::precedes);
+    }
+
+    /** Returns whether a later message of any sender has already listed or withdrawn the resource. */
+    boolean precedesAnySender(JsonNode resource) {
+        return all(resource).anyMatch(this::precedes);
+    }
+
+    private boolean precedes(JsonNode listing) {
+        return compare(sent.orElse(""), part(listing, "sent").asText()) < 0;
     }
 
     /** Compares two FHIR instants. Returns 0 if either is missing or invalid, because the order is then unknown. */

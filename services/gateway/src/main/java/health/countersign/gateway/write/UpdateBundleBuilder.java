@@ -136,6 +136,9 @@ public final class UpdateBundleBuilder {
         if (!outdated) {
             add(next);
         }
+        if (entry.orderChange().isPresent()) {
+            entry.listing().ifPresent(sender -> orders.doubtIfOvertaken(sender, before, next));
+        }
         if (entry.listing().isPresent()) {
             retractions.add(new RetractionPlanner.Item(path(next), entry, resolveReferences(entry.create()), outdated));
         }

@@ -112,6 +112,33 @@ class OrderControlTest {
     }
 
     @Test
+    void discontinuationThatARoutineUpdateOvertakesIsNotIgnored() throws Exception {
+        fixture.deliver(rde(10, "ORC|NW|P1", WARFARIN), rde(12, "ORC|RE|P1", WARFARIN));
+
+        assertThat(card.attention(orm(11, "ORC|DC|P1"))).singleElement(STRING).contains("Warfarin", "out of order");
+        assertThat(prescriptions()).containsExactly("Warfarin active");
+    }
+
+    @Test
+    void delayedMessageOfAnotherSenderDoesNotSilentlyRestartAPrescription() throws Exception {
+        fixture.deliver(rde(10, "ORC|NW|P1", WARFARIN), orm(12, "ORC|DC|P1"));
+
+        assertThat(card.attention(rde(11, "ORC|OK|P1|F1", WARFARIN).replace("|LAB|", "|PHARMACY|")))
+                .singleElement(STRING)
+                .contains("Warfarin", "out of order");
+    }
+
+    @Test
+    void discontinuationStopsTheOnlyPrescriptionWithBothNumbers() throws Exception {
+        fixture.deliver(orm(10, "ORC|NW|P1", "RXO|W^Warfarin"), rde(11, "ORC|NW|P1|F1", "RXE||C^Coumadin"));
+
+        assertThat(card.attention(orm(12, "ORC|DC|P1|F1")))
+                .singleElement(STRING)
+                .contains("Warfarin");
+        assertThat(prescriptions()).containsExactly("Warfarin active", "Coumadin stopped");
+    }
+
+    @Test
     void anotherMedicationWithTheSameNumberReplacesAndEndsNothing() throws Exception {
         fixture.deliver(
                 rde(10, "ORC|NW|P1", WARFARIN), rde(11, "ORC|NW|P1", METFORMIN), rde(12, "ORC|NW|P1", METFORMIN));

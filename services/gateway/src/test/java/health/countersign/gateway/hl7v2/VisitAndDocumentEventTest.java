@@ -85,6 +85,15 @@ class VisitAndDocumentEventTest {
                 .containsExactly("arrived EMER ED");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"A05", "A14", "A27", "A38"})
+    void eventAboutAPreadmissionKeepsAVisitInProgress(String event) throws Exception {
+        deliver("ADT^A01", pv1("A", "V1"));
+        deliver("ADT^" + event, pv1("A", "V1").replace("|I|", "|P|"));
+
+        assertThat(card.lines(VISIT, "/status")).containsExactly("in-progress");
+    }
+
     @Test
     void swapTransfersBothPatients() throws Exception {
         ResultScenario other = new ResultScenario(fixture);
@@ -149,6 +158,16 @@ class VisitAndDocumentEventTest {
 
         assertThat(card.all(DOCUMENT).get(0).findValuesAsText("data")).containsExactly("QQ==", "Qg==");
         assertThat(card.doubts(DOCUMENT)).containsExactly("");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"T04, A, QQ== Qg==", "T04, B, QQ== Qg==", "T08, C, Qw== Qg==", "T10, C, Qw=="})
+    void onlyAReplacementRemovesAnAddendum(String event, String text, String stored) throws Exception {
+        deliver("MDM^T02", txa("D1", ""), "OBX|1|TX|||A");
+        deliver("MDM^T06", txa("D1", "D1"), "OBX|1|TX|||B");
+        deliver("MDM^" + event, txa("D1", "D1"), "OBX|1|TX|||" + text);
+
+        assertThat(card.all(DOCUMENT).get(0).findValuesAsText("data")).containsExactly(stored.split(" ", -1));
     }
 
     @Test

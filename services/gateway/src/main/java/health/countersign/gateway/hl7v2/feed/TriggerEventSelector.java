@@ -2,6 +2,7 @@ package health.countersign.gateway.hl7v2.feed;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import health.countersign.gateway.hl7v2.map.TemporaryLocation;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -111,13 +112,14 @@ final class TriggerEventSelector {
     }
 
     /**
-     * Returns the reference to the patient's current or last location. An Encounter can also list earlier and planned
-     * locations.
+     * Returns the reference to the patient's current or last location. An Encounter can also list earlier, planned and
+     * temporary locations.
      */
     static JsonNode location(JsonNode encounter) {
         List<JsonNode> visited = encounter
                 .path("location")
                 .valueStream()
+                .filter(stay -> !TemporaryLocation.matches(stay))
                 .filter(stay -> stage(encounter) == Stage.PLANNED
                         || !stay.path("status").asText().matches("planned|reserved"))
                 .toList();

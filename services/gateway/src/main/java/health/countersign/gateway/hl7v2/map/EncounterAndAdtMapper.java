@@ -23,6 +23,9 @@ final class EncounterAndAdtMapper {
     private static final String STATUS = "status";
     private static final Set<String> EVENTS_WITH_OPTIONAL_VISIT = Set.of("A04", "A08");
 
+    /** The events that prove a stay in hospital. Other events only plan, track or cancel a visit. */
+    private static final Set<String> ADMISSIONS_AND_DISCHARGES = Set.of("A01", "A03", "A06");
+
     /** The events that concern the person and not a visit. Their PV1 segment is only a placeholder. */
     private static final Set<String> EVENTS_WITHOUT_VISIT = Set.of("A28", "A31", "A60");
 
@@ -62,9 +65,8 @@ final class EncounterAndAdtMapper {
                 .or(() -> group.value("PV1", 44)
                         .flatMap(context.types()::dateTime)
                         .map(time -> new ResourceUpdate(TYPE, "admitted " + time)));
-        if (visit.isEmpty() && !EVENTS_WITH_OPTIONAL_VISIT.contains(event)) {
-            String text = "The visit was omitted because it has neither a visit number nor an admission time.";
-            context.types().warn(MappingWarning.notStored(TYPE, new Hl7Error(Hl7Error.Code.MISSING, "PV1^1^19", text)));
+        if (visit.isEmpty()) {
+            warnAboutOmittedVisit(context, group, event);
         }
         boolean needsTime = visit.isPresent()
                 && group.value("PV1", 45).isEmpty()
@@ -88,6 +90,22 @@ final class EncounterAndAdtMapper {
                 .setIfAbsent(END, eventTime.filter(time -> event.equals("A03")))
                 .edit(encounter -> updateStatus(
                         encounter, event, status, group.text("PV1", 2).equals("P"))));
+    }
+
+    /** Only a lost stay or emergency visit needs a person. Many senders also register a person with an A04. */
+    private static void warnAboutOmittedVisit(MappingContext context, SegmentGroup group, String event) {
+        Hl7Error error = new Hl7Error(
+                Hl7Error.Code.MISSING,
+                "PV1^1^19",
+                "The visit was omitted because it has neither a visit number nor an admission time.");
+        boolean isEmergencyOrStay = group.first("PV1")
+                .filter(pv1 -> pv1.peekCode(2).matches("[EI]"))
+                .isPresent();
+        if (ADMISSIONS_AND_DISCHARGES.contains(event) || (event.equals("A04") && isEmergencyOrStay)) {
+            context.types().warn(MappingWarning.notStored(TYPE, error));
+        } else if (!EVENTS_WITH_OPTIONAL_VISIT.contains(event)) {
+            context.types().warn(new MappingWarning(error, MappingWarning.Kind.ROUTINE));
+        }
     }
 
     /**
@@ -146,7 +164,9 @@ final class EncounterAndAdtMapper {
         if (!status.equals("cancelled") && !FhirJsonBuilder.get(encounter, END).isMissingNode()) {
             status = "finished";
         }
-        encounter.put(STATUS, planned && status.equals("in-progress") ? "planned" : status);
+        // In these events, the patient class "preadmit" describes the planned admission, not the stored visit.
+        boolean isPreadmitted = planned && !event.matches("A05|A14|A27|A38");
+        encounter.put(STATUS, isPreadmitted && status.equals("in-progress") ? "planned" : status);
     }
 
     /** Maps the relatives, procedures and observations of an ADT message. */

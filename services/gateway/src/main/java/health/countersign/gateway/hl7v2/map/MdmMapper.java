@@ -26,6 +26,9 @@ final class MdmMapper {
     private static final String STATUS = "status";
     private static final String CONTENT = "content";
 
+    /** Marks an item of {@code content} that an addendum has added to the document. */
+    private static final String ADDENDUM = "https://countersign.health/addendum";
+
     /** The events that announce a document or change its status. They do not have to contain the content. */
     private static final Set<String> NOTIFICATIONS = Set.of("T01", "T03", "T04", "T05", "T07", "T09", "T11");
 
@@ -73,6 +76,8 @@ final class MdmMapper {
     private static void setContent(ResourceUpdate document, List<ObjectNode> content, String event, boolean appends) {
         if (appends && !content.isEmpty()) {
             document.edit(stored -> append(stored, content));
+        } else if (!content.isEmpty() && !REPLACEMENTS.contains(event)) {
+            document.edit(stored -> replaceExceptAddenda(stored, content));
         } else {
             document.set(CONTENT, content);
         }
@@ -95,8 +100,25 @@ final class MdmMapper {
                 .filter(part -> document.path(CONTENT).valueStream().noneMatch(stored -> hasSameBytes(stored, part)))
                 .map(ObjectNode::deepCopy)
                 .toList();
-        added.forEach(part -> part.withObjectProperty("attachment").putIfAbsent("title", TextNode.valueOf("Addendum")));
+        for (ObjectNode part : added) {
+            part.withObjectProperty("attachment").putIfAbsent("title", TextNode.valueOf("Addendum"));
+            part.withArrayProperty("extension").addObject().put("url", ADDENDUM).put("valueBoolean", true);
+        }
         FhirJsonBuilder.replace(document, CONTENT, unknownContent()::contains, added);
+    }
+
+    /** A new version may repeat only the original text, or only an addendum. It then does not remove the other. */
+    private static void replaceExceptAddenda(ObjectNode document, List<ObjectNode> content) {
+        List<JsonNode> addenda = document.path(CONTENT)
+                .valueStream()
+                .filter(part -> part.path("extension").findValuesAsText("url").contains(ADDENDUM))
+                .toList();
+        List<JsonNode> parts = new ArrayList<>(content);
+        parts.removeIf(part -> addenda.stream().anyMatch(addendum -> hasSameBytes(addendum, part)));
+        if (!parts.isEmpty()) {
+            parts.addAll(addenda);
+            FhirJsonBuilder.set(document, CONTENT, FhirJsonBuilder.node(parts));
+        }
     }
 
     /** The server moves the data of a large attachment into a file, so that only its size can be compared. */

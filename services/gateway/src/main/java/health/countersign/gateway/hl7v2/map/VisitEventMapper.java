@@ -19,13 +19,12 @@ record VisitEventMapper(MappingContext context, SegmentGroup group, String event
     private static final String STATUS = "status";
     private static final String LOCATION = "location";
     private static final String EXTENSION = "extension";
-    private static final String TEMPORARY = "Temporary location";
     private static final String PENDING_DISCHARGE = "https://countersign.health/pending-discharge";
     private static final String BEGUN = "A later message cancels the planned admission, but the visit had begun.";
 
     /** Returns whether an item of {@code Encounter.location} is a pending or temporary one, not the assigned bed. */
     static boolean isProvisionalLocation(JsonNode stay) {
-        return isPending(stay) || isTemporary(stay);
+        return isPending(stay) || TemporaryLocation.matches(stay);
     }
 
     /** Maps the fields of the visit, and the event's own meaning. */
@@ -75,14 +74,8 @@ record VisitEventMapper(MappingContext context, SegmentGroup group, String event
             Optional<ObjectNode> temporary = Optional.of(event)
                     .filter(tracking -> tracking.matches("A(09|10|32|33)"))
                     .flatMap(tracking -> place(11))
-                    .map(place -> FhirJsonBuilder.object(
-                            LOCATION,
-                            place,
-                            STATUS,
-                            "active",
-                            "physicalType",
-                            FhirJsonBuilder.object("text", TEMPORARY)));
-            replaceLocation(visit, VisitEventMapper::isTemporary, temporary);
+                    .map(TemporaryLocation::of);
+            replaceLocation(visit, TemporaryLocation::matches, temporary);
         }
     }
 
@@ -118,9 +111,5 @@ record VisitEventMapper(MappingContext context, SegmentGroup group, String event
 
     private static boolean isPending(JsonNode stay) {
         return stay.path(STATUS).asText().equals("planned");
-    }
-
-    private static boolean isTemporary(JsonNode stay) {
-        return stay.at("/physicalType/text").asText().equals(TEMPORARY);
     }
 }

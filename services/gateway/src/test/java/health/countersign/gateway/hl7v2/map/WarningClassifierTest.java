@@ -63,6 +63,26 @@ class WarningClassifierTest {
         assertThat(attention(translation)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "A01, I, 1",
+        "A03, I, 1",
+        "A04, E, 1",
+        "A04, O, 0",
+        "A02, I, 0",
+        "A08, I, 0",
+        "A10, I, 0",
+        "A11, I, 0",
+        "A14, P, 0",
+        "A28, N, 0",
+        "A31, '', 0"
+    })
+    void visitWithoutANumberNeedsAttentionOnlyIfAStayOrEmergencyIsLost(String event, String patientClass, int count) {
+        assertThat(attention(translate("ADT^" + event, "PV1|1|" + patientClass)))
+                .hasSize(count)
+                .allMatch(warning -> warning.missingType().equals("Encounter"));
+    }
+
     @Test
     void restrictedMessageNamesNoFact() {
         assertThat(attention(translate("ADT^A31", "PD1||||||||||||Y@AL1|1||^Secretin|GRAVE")))
