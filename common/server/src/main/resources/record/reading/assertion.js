@@ -1,7 +1,8 @@
 // Reads what one entry asserts about an allergy, a problem, a medication or a vaccination, and when.
 
+import { codesIn, formatConcept, HL7 } from './datatypes.js';
 import { formatDosages } from './dosage.js';
-import { many } from './json.js';
+import { join, many } from './json.js';
 import { nonadherence, periodOfUse } from './medication.js';
 import { isAfter, recordedTime } from './recorded-time.js';
 import { application, measures } from './regimen.js';
@@ -22,14 +23,23 @@ import { isDoubted } from './uncertainty.js';
  * @property {boolean} isRevocation whether the entry says that the fact no longer applies at all, and not only that one course is over
  * @property {import('./regimen.js').Measure[]} measures
  * @property {string} dosage the text of the dosage
- * @property {string} kind how and when a medication is taken, or the reactions of an allergy. One kind does not replace another.
+ * @property {string} kind how and when a medication is taken, the reactions of an allergy, or the stage of a problem. One kind does not replace another.
  */
 
 /** @type {(resource: Json, reading: Reading) => Assertion['stance']} */
 function stanceOf(resource, { group }) {
   if (group === 'past' || resource.status === 'not-done') return 'ended';
   if (['on-hold', 'not-taken'].includes(resource.status) || resource.doNotPerform === true || nonadherence(resource)) return 'paused';
-  return group === 'uncertain' || isDoubted(resource) ? 'doubtful' : 'applies';
+  const isSuspected = resource.resourceType === 'Condition' && ['provisional', 'differential', 'unconfirmed'].includes(verificationStatus(resource));
+  return group === 'uncertain' || isDoubted(resource) || isSuspected ? 'doubtful' : 'applies';
+}
+
+/** @type {(resource: Json, reading: Reading, stance: Assertion['stance']) => string} */
+function kindOf(resource, reading, stance) {
+  if (resource.resourceType === 'AllergyIntolerance') return join('|', [resource.type === 'intolerance' && resource.type, ...reading.details]);
+  const categories = codesIn(resource.category, `${HL7}condition-category`);
+  const findings = stance === 'ended' ? [] : [resource.severity, ...many(resource.stage).map((each) => each.summary)];
+  return join('|', [categories.includes('encounter-diagnosis') && !categories.includes('problem-list-item') && 'visit', ...findings.map(formatConcept)]);
 }
 
 /** @type {(resource: Json, reading: Reading) => Assertion} */
@@ -53,6 +63,6 @@ export function assertionOf(resource, reading) {
     isRevocation: resource.status === 'stopped' || isRefuted,
     measures: isMedication ? measures(dosages, reading.title) : [],
     dosage: formatDosages(dosages),
-    kind: isAllergy && stance !== 'ended' ? reading.details.join('|') : application(dosages),
+    kind: isMedication ? application(dosages) : kindOf(resource, reading, stance),
   };
 }

@@ -46,8 +46,11 @@ const GENERIC_NAME = /^(other|unknown|unspecified|none|n\/?a|see (note|comment)s
 /** An amount with its unit, such as "5 mg" or "100 UNT/ML". */
 export const STRENGTH = /(?<![\w.,])(\d[\d.,]{0,15}) ?(mg|mcg|µg|ug|g|ml|meq|units?|unt|iu|hr|actuat|%)(?![a-z])(\/(?:ml|hr|actuat))?/g;
 
-/** Words that do not tell two drugs apart, unless the name starts with them, as in "potassium chloride". */
-const FORM_WORDS = new Set(['oral', 'tablet', 'tablets', 'tab', 'capsule', 'capsules', 'cap', 'sodium', 'hydrochloride', 'hcl', 'calcium', 'potassium']);
+/** Words that do not tell two drugs apart. A salt counts if it starts an ingredient, as in "potassium chloride". */
+const FORM_OR_SALT = /\b(oral|tablets?|tab|capsules?|cap)\b|(?<=[a-z0-9] )(sodium|hydrochloride|hcl|calcium|potassium)\b/g;
+
+/** RxNorm appends a brand in brackets to a name with a strength. */
+const BRAND = /\[[^[\]]*\]$/;
 
 /**
  * Returns a name in lower case, without invisible characters and without the semantic tag of SNOMED CT.
@@ -57,8 +60,7 @@ const FORM_WORDS = new Set(['oral', 'tablet', 'tablets', 'tab', 'capsule', 'caps
 export const normalize = (name) => name.toLowerCase().replace(/\p{Cf}/gu, '').replace(/\((disorder|finding|substance|product|specimen|organism)\)/g, '').replace(/\s+/g, ' ').trim();
 
 /** @type {(name: string) => string} */
-const drugName = (name) => name.replace(STRENGTH, ' ').replace(/\[[^[\]]*\]/g, ' ').split(/[ ,/()]+/).filter(Boolean)
-  .filter((word, index) => index === 0 || !FORM_WORDS.has(word)).join(' ');
+const drugName = (name) => (name.match(STRENGTH) ? name.replace(BRAND, '') : name).replace(FORM_OR_SALT, ' ').replace(STRENGTH, ' ').split(/[ ,/()]+/).filter(Boolean).join(' ');
 
 /** @type {(coding: Json) => string} */
 const systemName = (coding) => lookup(ALIASES, coding.system) ?? systemOf(coding);

@@ -3,13 +3,17 @@
 import { formatChoice, formatConcept, formatReference, formatUnit, isStated, LOINC, realCodings, SNOMED, systemOf } from './datatypes.js';
 import { normalize } from './fact-identity.js';
 import { choice, displayText, join, many, textOf } from './json.js';
+import { modifiers } from './status.js';
 import { resolve } from './title.js';
+import { isDoubted } from './uncertainty.js';
 
 /** @typedef {import('./json.js').Json} Json */
 /** @typedef {import('./reading.js').Context} Context */
 
-/** Epic adds this LOINC code to every vital sign. It does not identify a test. */
-const ANY_VITAL_SIGN = '8716-3';
+/** LOINC codes that identify no test, such as "Vital signs", which Epic adds to each, and "Referral lab test results". */
+const GENERIC_CODES = ['8716-3', '19146-0', '19145-2', '49549-9'];
+
+const REMARK = /^(pending|see |to follow|in progress|not (done|performed)|tnp\b|qns\b|cancel|ha?emoly[sz]ed)/i;
 
 /** The names and the codes, in SNOMED CT and HL7 table 0487, of specimens whose results share one trend. */
 const BLOOD = /^((whole |venous )?blood( venous)?|serum( or plasma|\/plasma)?|plasma|ser|plas|bld|bldv|wb|119364003|119361006|119297000|122555007|258580003|122592007)( specimen| sample)?$/;
@@ -19,15 +23,17 @@ const SUSCEPTIBILITY = /suscept|sensitiv|resist|\bmic\b|^(s|i|r|sdd|ns|intermedi
 
 /**
  * Returns a key that is equal for results with the same code, subject and body site. A standard code takes precedence over
- * a local one, because two laboratories can use one local code for different tests.
+ * a local one, because two laboratories can use one local code for different tests. A code without a system needs the same name.
  *
  * @type {(observation: Json) => string}
  */
 export function testKey(observation) {
-  const codings = realCodings(observation.code).filter((each) => each.code && each.code !== ANY_VITAL_SIGN);
+  const codings = realCodings(observation.code).filter((each) => each.code && !GENERIC_CODES.includes(each.code));
   const coding = codings.find((each) => systemOf(each) === LOINC) ?? codings.find((each) => systemOf(each) === SNOMED) ?? codings[0];
   const focus = many(observation.focus).map((each) => textOf(each.reference) || formatReference(each) || '?');
-  return [coding ? `${systemOf(coding)}|${textOf(coding.code)}` : formatConcept(observation.code), focus, formatConcept(observation.bodySite)].join('\n');
+  const system = coding && systemOf(coding);
+  const name = system ? '' : (isStated(observation.code) && formatConcept(observation.code)) || `#${textOf(observation.id)}`;
+  return [`${system ?? ''}|${textOf(coding?.code)}`, name, focus, formatConcept(observation.bodySite)].join('\n');
 }
 
 /**
@@ -78,6 +84,21 @@ function hasOwnValue(result) {
 
 /** @type {(observation: Json) => boolean} */
 export const hasUsableValue = (observation) => observation.status !== 'cancelled' && (hasOwnValue(observation) || many(observation.component).some(hasOwnValue));
+
+/**
+ * Returns whether a result is firm enough to displace another one.
+ *
+ * @type {(observation: Json) => boolean}
+ */
+export const isConclusive = (observation) => observation.status !== 'registered' && !isDoubted(observation) && modifiers(observation).length === 0
+  && !REMARK.test(formatConcept(observation.valueCodeableConcept ?? observation.valueString));
+
+/**
+ * Returns the keys of the components that have a value.
+ *
+ * @type {(observation: Json) => string[]}
+ */
+export const componentKeys = (observation) => many(observation.component).filter(hasOwnValue).map(testKey).sort();
 
 /** @type {(result: Json) => boolean} */
 const hasNumber = (result) => Boolean(result.valueQuantity ?? result.valueRange ?? result.valueRatio) || result.valueInteger !== undefined || /^[<>≤≥= ]*\d/.test(textOf(result.valueString));

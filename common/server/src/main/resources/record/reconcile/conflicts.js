@@ -30,14 +30,17 @@ function differences(groups) {
 export const agree = (one, other) => differences([[one], [other]]).length === 0;
 
 /**
- * An end applies to an earlier statement only if both describe the same course. An order is not ended by another order.
+ * An end applies to an earlier statement only if both describe the same course. The end of an order applies only to that
+ * order, and a diagnosis that is ruled out ends only a suspicion.
  *
  * @type {(later: Statement, earlier: Statement) => boolean}
  */
 function ends(later, earlier) {
   const [one, other] = [later.assertion, earlier.assertion];
-  const isSameCourse = one.isRevocation || !(isAfter(one.start, other.start) || isAfter(other.start, one.start));
-  return isSameCourse && !(one.isOrder && other.isOrder) && (!one.kind || !other.kind || one.kind === other.kind) && agree(later, earlier);
+  if (one.isOrder || later.entry.resource.status === 'cancelled') return false;
+  if (one.isRevocation && later.entry.type === 'Condition') return other.stance === 'doubtful';
+  const isSameCourse = !isAfter(other.start, one.start) && (one.isRevocation || !isAfter(one.start, other.start));
+  return isSameCourse && (!one.kind || one.kind === other.kind) && agree(later, earlier);
 }
 
 /**
@@ -53,6 +56,8 @@ function supersedes(later, earlier) {
   if (other.stance === 'ended') return true;
   if (one.stance === 'ended') return ends(later, earlier);
   if (one.kind !== other.kind && (other.kind || !isSame())) return false;
+  // Two doses that are entered on one day are a regimen.
+  if (later.time.day === earlier.time.day && !isSame()) return false;
   if (one.stance === 'doubtful') return other.stance === 'doubtful' && isSame();
   return !other.isOrder || (one.stance === 'applies' && isSame());
 }

@@ -41,7 +41,7 @@ function byImportance(statements) {
   const uses = new Map(groupBy(statements, (each) => each.identity.names[0]).map((all) => [all[0].identity.names[0], all.length]));
   const ranks = (/** @type {Statement} */ { assertion, reading, identity }) => [
     STANCES.indexOf(assertion.stance), severityRank(reading.severity), Number(identity.names.length === 0), -Number(uses.get(identity.names[0])),
-    Number(!assertion.dosage), Number(reading.labels.length > 0),
+    Number(!assertion.dosage), Number(['', 'visit'].includes(assertion.kind)), Number(reading.labels.length > 0),
   ];
   return (one, other) => {
     const others = ranks(other);

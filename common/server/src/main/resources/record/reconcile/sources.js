@@ -36,6 +36,9 @@ function ofMessage({ resource, author }) {
 export class SourceFinder {
   #record;
 
+  /** @type {Set<Entry> | undefined} */
+  #documents;
+
   /** @type {Map<Json, Entry> | undefined} */
   #compositions;
 
@@ -48,8 +51,10 @@ export class SourceFinder {
   of(entry) {
     const link = extension(entry.resource, `${URL}source-document`)?.valueReference;
     const time = extension(entry.resource, `${URL}source-document-time`);
-    const document = link && this.#record.target(entry, link);
-    if (document?.type === 'DocumentReference' && document.author === entry.author) return this.#ofDocument(document, time?.valueDateTime);
+    this.#documents ??= new Set(this.#record.of('DocumentReference'));
+    const target = link && this.#record.target(entry, link);
+    const document = this.#documents.has(target) ? target : undefined;
+    if (document?.author === entry.author) return this.#ofDocument(document, time?.valueDateTime);
     // Without the document, nothing shows that two entries are from the same practice.
     if (!document && time) return { key: `${entry.author}|${textOf(link?.reference)}`, practice: '', time: recordedTime(''), isDocument: true };
     const composition = this.#compositionOf(entry);

@@ -21,7 +21,7 @@ import { terms } from './words.js';
  * @property {import('../reading/fact-identity.js').FactIdentity} identity
  * @property {import('../reading/assertion.js').Assertion} assertion
  * @property {import('./sources.js').Source} source
- * @property {import('../reading/recorded-time.js').RecordedTime} time when the source made the statement
+ * @property {import('../reading/recorded-time.js').RecordedTime} time when the source made the statement. A future date counts as unknown.
  */
 
 /** A dispense that does not state its supply is listed for this long. */
@@ -54,7 +54,10 @@ function statementOf(entry, reading, record, source) {
     identity: factIdentity(entry.resource, reading, record.contextOf(entry)),
     source,
     get assertion() { return assertion ??= readAssertion(); },
-    get time() { return source.time.day ? source.time : this.assertion.recorded; },
+    get time() {
+      const time = source.time.day ? source.time : this.assertion.recorded;
+      return startOf(time.day) > record.contextOf(entry).now + DAY_MILLIS ? { day: '' } : time;
+    },
   };
 }
 

@@ -23,7 +23,7 @@ import java.util.stream.DoubleStream;
  * @param isOrder whether the entry is a prescription, which stays in force until it is ended
  * @param isRevocation whether the fact no longer applies at all, as opposed to one course being over
  * @param dosage the text of the dosage
- * @param kind how and when a medication is taken, or the reactions of an allergy. No kind replaces another.
+ * @param kind how and when a medication is taken, the reactions of an allergy, or the stage of a problem
  */
 public record Assertion(
         Stance stance,
@@ -87,9 +87,7 @@ public record Assertion(
                 status.equals("stopped") || isRefuted,
                 MEDICATION_TYPES.contains(type) ? RegimenReader.measures(dosages, reading.title()) : List.of(),
                 DosageFormatter.format(dosages, context),
-                isAllergy && stance != Stance.ENDED
-                        ? join("|", reading.details())
-                        : RegimenReader.application(dosages));
+                MEDICATION_TYPES.contains(type) ? RegimenReader.application(dosages) : kindOf(resource, reading, stance));
     }
 
     /** Returns whether a completed dispense may still last. One that does not state its supply lasts 30 days. */
@@ -140,6 +138,17 @@ public record Assertion(
         return ended.isAfter(recorded) ? ended : recorded.orElse(ended);
     }
 
+    private static String kindOf(JsonNode resource, Reading reading, Stance stance) {
+        if (text(resource, "resourceType").equals("AllergyIntolerance")) {
+            return join("|", when(text(resource, "type").equals("intolerance"), "intolerance"), join("|", reading.details()));
+        }
+        List<String> categories = Codings.codesIn(resource.path("category"), Codings.HL7 + "condition-category");
+        String findings = join("|", DataTypeFormatter.formatConcept(resource.path("severity")),
+                DataTypeFormatter.formatConcepts(FhirJson.flatten(FhirJson.many(resource, "stage"), "summary")));
+        return join("|", when(categories.contains("encounter-diagnosis") && !categories.contains("problem-list-item"), "visit"),
+                when(stance != Stance.ENDED, findings));
+    }
+
     private static Stance stanceOf(JsonNode resource, Reading reading) {
         String status = text(resource, "status");
         if (reading.group() == Group.PAST || status.equals("not-done")) {
@@ -150,6 +159,8 @@ public record Assertion(
                 || !MedicationExtensions.nonadherence(resource).isEmpty()) {
             return Stance.PAUSED;
         }
-        return reading.group() == Group.UNCERTAIN || Uncertainty.isDoubted(resource) ? Stance.DOUBTFUL : Stance.APPLIES;
+        boolean isSuspected = text(resource, "resourceType").equals("Condition")
+                && List.of("provisional", "differential", "unconfirmed").contains(StatusReader.verificationStatus(resource));
+        return reading.group() == Group.UNCERTAIN || Uncertainty.isDoubted(resource) || isSuspected ? Stance.DOUBTFUL : Stance.APPLIES;
     }
 }

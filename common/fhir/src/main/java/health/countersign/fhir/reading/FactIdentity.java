@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -96,14 +95,16 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
     private static final Pattern GENERIC_NAME = Pattern.compile("(other|unknown|unspecified|none|n/?a"
             + "|see (note|comment)s?|((drug|food) )?allergy|problem|diagnosis|disease|medication|drug|vaccine)?");
 
-    /** Words that do not tell two drugs apart, unless the name starts with them, as in "potassium chloride". */
-    private static final Pattern FORM_WORD =
-            Pattern.compile("oral|tablets?|tab|capsules?|cap|sodium|hydrochloride|hcl|calcium|potassium");
+    /** Words that do not tell two drugs apart. A salt counts if it starts an ingredient, as in "calcium citrate". */
+    private static final Pattern FORM_OR_SALT = Pattern.compile("\\b(oral|tablets?|tab|capsules?|cap)\\b"
+            + "|(?<=[a-z0-9] )(sodium|hydrochloride|hcl|calcium|potassium)\\b");
+
+    /** RxNorm appends a brand in brackets to a name with a strength. */
+    private static final Pattern BRAND = Pattern.compile("\\[[^\\[\\]]*]$");
 
     private static final Pattern NOISE =
             Pattern.compile("\\p{Cf}|\\((disorder|finding|substance|product|specimen|organism)\\)");
     private static final Pattern SPACES = Pattern.compile("(?U)\\s+");
-    private static final Pattern BRAND = Pattern.compile("\\[[^\\[\\]]*]");
     private static final Pattern SEPARATORS = Pattern.compile("[ ,/()]+");
 
     /** Reads the identity of a resource. It has no codes and no names if it must not be merged with any other. */
@@ -146,14 +147,9 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
     }
 
     private static String drugName(String name) {
-        String bare = BRAND.matcher(STRENGTH.matcher(name).replaceAll(" ")).replaceAll(" ");
-        List<String> words =
-                SEPARATORS.splitAsStream(bare).filter(word -> !word.isEmpty()).toList();
-        return IntStream.range(0, words.size())
-                .filter(index ->
-                        index == 0 || !FORM_WORD.matcher(words.get(index)).matches())
-                .mapToObj(words::get)
-                .collect(Collectors.joining(" "));
+        String generic = STRENGTH.matcher(name).find() ? BRAND.matcher(name).replaceAll("") : name;
+        String bare = STRENGTH.matcher(FORM_OR_SALT.matcher(generic).replaceAll(" ")).replaceAll(" ");
+        return join(" ", SEPARATORS.splitAsStream(bare).toList());
     }
 
     private static JsonNode conceptOf(JsonNode resource, ReadingContext context) {

@@ -24,14 +24,18 @@ import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads which test an Observation is a result of: its code, subject, specimen and organism. */
 public final class TestIdentity {
-    /** Epic adds this LOINC code to every vital sign. It does not identify a test. */
-    private static final String ANY_VITAL_SIGN = "8716-3";
+    /** LOINC codes that identify no test, such as "Vital signs", which Epic adds to each vital sign. */
+    private static final Set<String> GENERIC_CODES = Set.of("8716-3", "19146-0", "19145-2", "49549-9");
+
+    private static final Pattern REMARK = Pattern.compile(
+            "(?i)pending|see |to follow|in progress|not (done|performed)|tnp\\b|qns\\b|cancel|ha?emoly[sz]ed");
 
     /** The names and the codes, in SNOMED CT and HL7 table 0487, of specimens whose results share one trend. */
     private static final Pattern BLOOD = Pattern.compile("((whole |venous )?blood( venous)?|serum( or plasma|/plasma)?"
@@ -55,21 +59,24 @@ public final class TestIdentity {
 
     /**
      * Returns a key that is equal for results with the same code, subject and body site. A standard code takes
-     * precedence over a local one, because two laboratories can use one local code for different tests.
+     * precedence over a local one, because two laboratories can use one local code for different tests. A code
+     * without a system needs the same name.
      */
     public static String testKey(JsonNode observation) {
         List<String> codes = texts(
                 realCodings(observation.path("code")),
                 coding -> when(
-                        !text(coding, "code").equals(ANY_VITAL_SIGN),
+                        !GENERIC_CODES.contains(text(coding, "code")),
                         prefixed(systemOf(coding) + "|", text(coding, "code"))));
         String test = Stream.of(LOINC + "|", SNOMED + "|", "")
                 .flatMap(system -> codes.stream().filter(code -> code.startsWith(system)))
                 .findFirst()
-                .orElseGet(() -> formatConcept(observation.path("code")));
+                .orElse("|");
+        JsonNode code = observation.path("code");
+        String name = test.startsWith("|") ? firstOf(when(isStated(code), formatConcept(code)), "#" + text(observation, "id")) : "";
         List<String> focus =
                 texts(many(observation, "focus"), each -> firstOf(text(each, "reference"), formatReference(each), "?"));
-        return String.join("\n", test, join(",", focus), formatConcept(observation.path("bodySite")));
+        return String.join("\n", test, name, join(",", focus), formatConcept(observation.path("bodySite")));
     }
 
     /** Returns the specimen of a result. A specimen that cannot be read is different from all others. */
@@ -120,6 +127,19 @@ public final class TestIdentity {
     public static boolean hasUsableValue(JsonNode observation) {
         return !text(observation, "status").equals("cancelled")
                 && withComponents(observation).anyMatch(TestIdentity::hasOwnValue);
+    }
+
+    /** Returns whether a result is firm enough to displace another one. */
+    public static boolean isConclusive(JsonNode observation) {
+        return !text(observation, "status").equals("registered")
+                && !Uncertainty.isDoubted(observation)
+                && StatusReader.modifiers(observation).isEmpty()
+                && !REMARK.matcher(formatConcept(firstPresent(observation, "valueCodeableConcept", "valueString"))).lookingAt();
+    }
+
+    /** Returns the keys of the components that have a value. */
+    public static Set<String> componentKeys(JsonNode observation) {
+        return many(observation, "component").stream().filter(TestIdentity::hasOwnValue).map(TestIdentity::testKey).collect(Collectors.toSet());
     }
 
     public static boolean isNumeric(JsonNode observation) {

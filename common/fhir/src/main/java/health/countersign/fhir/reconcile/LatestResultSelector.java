@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** Selects the latest results of one test. Only a correction or a clearly later result displaces a result. */
 final class LatestResultSelector {
+    /** A result is compared with the newest result of this many kinds. Each set of components is a kind. */
+    private static final int MAX_KINDS = 16;
+
     private enum Stage {
         PRELIMINARY,
         FINAL,
@@ -49,18 +52,11 @@ final class LatestResultSelector {
         List<Measurement<T>> usable = results.stream()
                 .filter(each -> TestIdentity.hasUsableValue(each.resource()))
                 .toList();
-        List<Measurement<T>> newest = Groups.by(
-                        usable,
-                        each -> List.of(
-                                each.time().instant().isEmpty(),
-                                hasCollectionTime(each),
-                                TestIdentity.isNumeric(each.resource())))
-                .stream()
-                .flatMap(kind ->
-                        kind.stream()
-                                .filter(each -> !each.time().beginsAfter(tomorrow, context.zone()))
-                                .findFirst()
-                                .stream())
+        List<Measurement<T>> newest = Groups.by(usable, LatestResultSelector::kindOf).stream()
+                .limit(MAX_KINDS)
+                .flatMap(kind -> kind.stream()
+                        .filter(each -> each.time().isKnown() && !each.time().beginsAfter(tomorrow, context.zone()) && TestIdentity.isConclusive(each.resource()))
+                        .findFirst().stream())
                 .toList();
         List<Measurement<T>> latest = usable.stream()
                 .filter(result -> newest.stream().noneMatch(later -> displaces(later, result)))
@@ -68,10 +64,20 @@ final class LatestResultSelector {
         return latest.isEmpty() ? results.subList(0, 1) : latest;
     }
 
+    private static List<?> kindOf(Measurement<?> result) {
+        return List.of(result.time().instant().isEmpty(), hasCollectionTime(result), TestIdentity.isNumeric(result.resource()), TestIdentity.componentKeys(result.resource()));
+    }
+
+    /** A text does not replace a number, and a panel does not replace one with other components. */
+    private static boolean covers(Measurement<?> later, Measurement<?> result) {
+        return (TestIdentity.isNumeric(later.resource()) || !TestIdentity.isNumeric(result.resource()))
+                && TestIdentity.componentKeys(later.resource()).containsAll(TestIdentity.componentKeys(result.resource()));
+    }
+
     private static <T> Stream<Measurement<T>> findCorrectedInSlot(List<Measurement<T>> results) {
         return results.stream()
                 .filter(each -> stageOf(each) != Stage.PRELIMINARY
-                        && !text(each.resource(), "status").equals("unknown"))
+                        && !text(each.resource(), "status").equals("unknown") && TestIdentity.isConclusive(each.resource()))
                 .reduce((found, each) ->
                         corrects(each, found) || stageOf(each).compareTo(stageOf(found)) > 0 ? each : found)
                 .stream()
@@ -81,7 +87,7 @@ final class LatestResultSelector {
     /** Without a time of day, two final results can be from two specimens of that day. */
     private static boolean corrects(Measurement<?> correction, Measurement<?> result) {
         Stage stage = stageOf(correction);
-        if (issued(result).isAfter(issued(correction))) {
+        if (issued(result).isAfter(issued(correction)) || !covers(correction, result)) {
             return false;
         }
         return result.time().instant().isEmpty()
@@ -90,14 +96,14 @@ final class LatestResultSelector {
                         || (stage == Stage.CORRECTED && issued(correction).isAfter(issued(result)));
     }
 
-    /** A remark such as "hemolyzed" does not displace a number. Of a set of cultures, one can stay sterile. */
+    /** Cultures are drawn in sets, of which one can stay sterile. */
     private static boolean displaces(Measurement<?> later, Measurement<?> result) {
         RecordedTime end = result.entry().time(text(result.resource(), "effectivePeriod", "end"));
         return later.time().isAfter(result.time())
                 && (!TestIdentity.isCulture(result.resource()) || later.time().daysAfter(result.time()) > 1)
                 && later.time().isAfter(end.orElse(result.time()))
                 && (hasCollectionTime(later) || !hasCollectionTime(result))
-                && (TestIdentity.isNumeric(later.resource()) || !TestIdentity.isNumeric(result.resource()));
+                && covers(later, result);
     }
 
     /** A result that has only the time of its report may have been collected much earlier. */

@@ -9,6 +9,7 @@ import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.Reading;
 import health.countersign.fhir.reading.RecordedTime;
 import health.countersign.fhir.reading.ResourceReader;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,9 +52,10 @@ record Statement<T>(RecordEntry<T> entry, Reading reading, FactIdentity identity
                 source);
     }
 
-    /** Returns when the source made the statement. */
+    /** Returns when the source made the statement. A future date counts as unknown. */
     RecordedTime time() {
-        return source.time().orElse(assertion.recorded());
+        RecordedTime time = source.time().orElse(assertion.recorded());
+        return time.beginsAfter(entry.context().now().plus(Duration.ofDays(1)), entry.context().zone()) ? RecordedTime.UNKNOWN : time;
     }
 
     boolean is(Assertion.Stance stance) {

@@ -1,7 +1,5 @@
 package health.countersign.fhir.reconcile;
 
-import static health.countersign.fhir.reading.Texts.distinct;
-
 import health.countersign.fhir.reading.Assertion;
 import health.countersign.fhir.reading.RecordedTime;
 import java.util.Comparator;
@@ -66,10 +64,14 @@ final class StatementComparator {
         }
         if (earlier.is(Assertion.Stance.ENDED) || later.is(Assertion.Stance.ENDED)) {
             return earlier.is(Assertion.Stance.ENDED)
-                    || (ends(later.assertion(), earlier.assertion()) && agree(later, earlier));
+                    || ends(later, earlier);
         }
         String kind = earlier.assertion().kind();
         if (!kind.equals(later.assertion().kind()) && (!kind.isEmpty() || !agree(later, earlier))) {
+            return false;
+        }
+        // Two doses that are entered on one day are a regimen.
+        if (later.time().day().equals(earlier.time().day()) && !agree(later, earlier)) {
             return false;
         }
         return later.is(Assertion.Stance.DOUBTFUL)
@@ -77,13 +79,21 @@ final class StatementComparator {
                 : !earlier.assertion().isOrder() || (later.is(Assertion.Stance.APPLIES) && agree(later, earlier));
     }
 
-    /** An end applies only to the same course. An order is not ended by another order. */
-    private static boolean ends(Assertion later, Assertion earlier) {
-        boolean isSameCourse = later.isRevocation()
-                || !(later.start().isAfter(earlier.start()) || earlier.start().isAfter(later.start()));
-        return isSameCourse
-                && !(later.isOrder() && earlier.isOrder())
-                && distinct(later.kind(), earlier.kind()).size() < 2;
+    /**
+     * An end applies only to the same course. The end of an order applies only to that order, and a diagnosis that is
+     * ruled out ends only a suspicion.
+     */
+    private static <T> boolean ends(Statement<T> later, Statement<T> earlier) {
+        Assertion end = later.assertion();
+        Assertion open = earlier.assertion();
+        if (end.isOrder() || later.entry().resource().path("status").asText().equals("cancelled")) {
+            return false;
+        }
+        if (end.isRevocation() && later.entry().type().equals("Condition")) {
+            return earlier.is(Assertion.Stance.DOUBTFUL);
+        }
+        boolean isSameCourse = !open.start().isAfter(end.start()) && (end.isRevocation() || !end.start().isAfter(open.start()));
+        return isSameCourse && (end.kind().isEmpty() || end.kind().equals(open.kind())) && agree(later, earlier);
     }
 
     /** Returns whether two statements do not differ in dose, frequency or route. */

@@ -126,8 +126,8 @@ public final class ResourceVersionPolicy {
         Set<String> codes = ResourceIdCollisionDetector.codes(one);
         Set<String> others = ResourceIdCollisionDetector.codes(other);
         return codes.isEmpty() || others.isEmpty()
-                ? type(one).equals(DirectoryContentPolicy.MEDICATION)
-                        && !drug(one).equals(drug(other))
+                ? (type(one).equals(DirectoryContentPolicy.MEDICATION)
+                        && !drug(one).equals(drug(other)))
                 : Collections.disjoint(codes, others);
     }
 
