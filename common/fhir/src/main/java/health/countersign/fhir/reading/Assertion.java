@@ -87,7 +87,9 @@ public record Assertion(
                 status.equals("stopped") || isRefuted,
                 MEDICATION_TYPES.contains(type) ? RegimenReader.measures(dosages, reading.title()) : List.of(),
                 DosageFormatter.format(dosages, context),
-                MEDICATION_TYPES.contains(type) ? RegimenReader.application(dosages) : kindOf(resource, reading, stance));
+                MEDICATION_TYPES.contains(type)
+                        ? RegimenReader.application(dosages)
+                        : kindOf(resource, reading, stance));
     }
 
     /** Returns whether a completed dispense may still last. One that does not state its supply lasts 30 days. */
@@ -140,12 +142,19 @@ public record Assertion(
 
     private static String kindOf(JsonNode resource, Reading reading, Stance stance) {
         if (text(resource, "resourceType").equals("AllergyIntolerance")) {
-            return join("|", when(text(resource, "type").equals("intolerance"), "intolerance"), join("|", reading.details()));
+            return join(
+                    "|",
+                    when(text(resource, "type").equals("intolerance"), "intolerance"),
+                    join("|", reading.details()));
         }
         List<String> categories = Codings.codesIn(resource.path("category"), Codings.HL7 + "condition-category");
-        String findings = join("|", DataTypeFormatter.formatConcept(resource.path("severity")),
+        String findings = join(
+                "|",
+                DataTypeFormatter.formatConcept(resource.path("severity")),
                 DataTypeFormatter.formatConcepts(FhirJson.flatten(FhirJson.many(resource, "stage"), "summary")));
-        return join("|", when(categories.contains("encounter-diagnosis") && !categories.contains("problem-list-item"), "visit"),
+        return join(
+                "|",
+                when(categories.contains("encounter-diagnosis") && !categories.contains("problem-list-item"), "visit"),
                 when(stance != Stance.ENDED, findings));
     }
 
@@ -160,7 +169,10 @@ public record Assertion(
             return Stance.PAUSED;
         }
         boolean isSuspected = text(resource, "resourceType").equals("Condition")
-                && List.of("provisional", "differential", "unconfirmed").contains(StatusReader.verificationStatus(resource));
-        return reading.group() == Group.UNCERTAIN || Uncertainty.isDoubted(resource) || isSuspected ? Stance.DOUBTFUL : Stance.APPLIES;
+                && List.of("provisional", "differential", "unconfirmed")
+                        .contains(StatusReader.verificationStatus(resource));
+        return reading.group() == Group.UNCERTAIN || Uncertainty.isDoubted(resource) || isSuspected
+                ? Stance.DOUBTFUL
+                : Stance.APPLIES;
     }
 }

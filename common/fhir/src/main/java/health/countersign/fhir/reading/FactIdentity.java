@@ -148,7 +148,8 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
 
     private static String drugName(String name) {
         String generic = STRENGTH.matcher(name).find() ? BRAND.matcher(name).replaceAll("") : name;
-        String bare = STRENGTH.matcher(FORM_OR_SALT.matcher(generic).replaceAll(" ")).replaceAll(" ");
+        String bare =
+                STRENGTH.matcher(FORM_OR_SALT.matcher(generic).replaceAll(" ")).replaceAll(" ");
         return join(" ", SEPARATORS.splitAsStream(bare).toList());
     }
 

@@ -73,7 +73,9 @@ public final class TestIdentity {
                 .findFirst()
                 .orElse("|");
         JsonNode code = observation.path("code");
-        String name = test.startsWith("|") ? firstOf(when(isStated(code), formatConcept(code)), "#" + text(observation, "id")) : "";
+        String name = test.startsWith("|")
+                ? firstOf(when(isStated(code), formatConcept(code)), "#" + text(observation, "id"))
+                : "";
         List<String> focus =
                 texts(many(observation, "focus"), each -> firstOf(text(each, "reference"), formatReference(each), "?"));
         return String.join("\n", test, name, join(",", focus), formatConcept(observation.path("bodySite")));
@@ -134,12 +136,16 @@ public final class TestIdentity {
         return !text(observation, "status").equals("registered")
                 && !Uncertainty.isDoubted(observation)
                 && StatusReader.modifiers(observation).isEmpty()
-                && !REMARK.matcher(formatConcept(firstPresent(observation, "valueCodeableConcept", "valueString"))).lookingAt();
+                && !REMARK.matcher(formatConcept(firstPresent(observation, "valueCodeableConcept", "valueString")))
+                        .lookingAt();
     }
 
     /** Returns the keys of the components that have a value. */
     public static Set<String> componentKeys(JsonNode observation) {
-        return many(observation, "component").stream().filter(TestIdentity::hasOwnValue).map(TestIdentity::testKey).collect(Collectors.toSet());
+        return many(observation, "component").stream()
+                .filter(TestIdentity::hasOwnValue)
+                .map(TestIdentity::testKey)
+                .collect(Collectors.toSet());
     }
 
     public static boolean isNumeric(JsonNode observation) {

@@ -55,8 +55,11 @@ final class LatestResultSelector {
         List<Measurement<T>> newest = Groups.by(usable, LatestResultSelector::kindOf).stream()
                 .limit(MAX_KINDS)
                 .flatMap(kind -> kind.stream()
-                        .filter(each -> each.time().isKnown() && !each.time().beginsAfter(tomorrow, context.zone()) && TestIdentity.isConclusive(each.resource()))
-                        .findFirst().stream())
+                        .filter(each -> each.time().isKnown()
+                                && !each.time().beginsAfter(tomorrow, context.zone())
+                                && TestIdentity.isConclusive(each.resource()))
+                        .findFirst()
+                        .stream())
                 .toList();
         List<Measurement<T>> latest = usable.stream()
                 .filter(result -> newest.stream().noneMatch(later -> displaces(later, result)))
@@ -65,19 +68,25 @@ final class LatestResultSelector {
     }
 
     private static List<?> kindOf(Measurement<?> result) {
-        return List.of(result.time().instant().isEmpty(), hasCollectionTime(result), TestIdentity.isNumeric(result.resource()), TestIdentity.componentKeys(result.resource()));
+        return List.of(
+                result.time().instant().isEmpty(),
+                hasCollectionTime(result),
+                TestIdentity.isNumeric(result.resource()),
+                TestIdentity.componentKeys(result.resource()));
     }
 
     /** A text does not replace a number, and a panel does not replace one with other components. */
     private static boolean covers(Measurement<?> later, Measurement<?> result) {
         return (TestIdentity.isNumeric(later.resource()) || !TestIdentity.isNumeric(result.resource()))
-                && TestIdentity.componentKeys(later.resource()).containsAll(TestIdentity.componentKeys(result.resource()));
+                && TestIdentity.componentKeys(later.resource())
+                        .containsAll(TestIdentity.componentKeys(result.resource()));
     }
 
     private static <T> Stream<Measurement<T>> findCorrectedInSlot(List<Measurement<T>> results) {
         return results.stream()
                 .filter(each -> stageOf(each) != Stage.PRELIMINARY
-                        && !text(each.resource(), "status").equals("unknown") && TestIdentity.isConclusive(each.resource()))
+                        && !text(each.resource(), "status").equals("unknown")
+                        && TestIdentity.isConclusive(each.resource()))
                 .reduce((found, each) ->
                         corrects(each, found) || stageOf(each).compareTo(stageOf(found)) > 0 ? each : found)
                 .stream()

@@ -66,8 +66,9 @@ final class LineBuilder {
                 .thenComparing(each -> each.identity().names().isEmpty())
                 .thenComparing(each -> -uses.get(each.identity().name()))
                 .thenComparing(each -> each.assertion().dosage().isEmpty())
-                .thenComparing(each -> List.of("", "visit").contains(each.assertion().kind()))
-.thenComparing(each -> !each.reading().labels().isEmpty())
+                .thenComparing(
+                        each -> List.of("", "visit").contains(each.assertion().kind()))
+                .thenComparing(each -> !each.reading().labels().isEmpty())
                 .thenComparing(Statement::time, RecordedTime.OLDEST_FIRST.reversed())
                 .thenComparing(each -> each.entry().name());
     }

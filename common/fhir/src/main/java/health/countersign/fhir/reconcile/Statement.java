@@ -55,7 +55,11 @@ record Statement<T>(RecordEntry<T> entry, Reading reading, FactIdentity identity
     /** Returns when the source made the statement. A future date counts as unknown. */
     RecordedTime time() {
         RecordedTime time = source.time().orElse(assertion.recorded());
-        return time.beginsAfter(entry.context().now().plus(Duration.ofDays(1)), entry.context().zone()) ? RecordedTime.UNKNOWN : time;
+        return time.beginsAfter(
+                        entry.context().now().plus(Duration.ofDays(1)),
+                        entry.context().zone())
+                ? RecordedTime.UNKNOWN
+                : time;
     }
 
     boolean is(Assertion.Stance stance) {

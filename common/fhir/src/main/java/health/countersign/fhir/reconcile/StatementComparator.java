@@ -63,8 +63,7 @@ final class StatementComparator {
                     && !agree(later, earlier);
         }
         if (earlier.is(Assertion.Stance.ENDED) || later.is(Assertion.Stance.ENDED)) {
-            return earlier.is(Assertion.Stance.ENDED)
-                    || ends(later, earlier);
+            return earlier.is(Assertion.Stance.ENDED) || ends(later, earlier);
         }
         String kind = earlier.assertion().kind();
         if (!kind.equals(later.assertion().kind()) && (!kind.isEmpty() || !agree(later, earlier))) {
@@ -92,7 +91,8 @@ final class StatementComparator {
         if (end.isRevocation() && later.entry().type().equals("Condition")) {
             return earlier.is(Assertion.Stance.DOUBTFUL);
         }
-        boolean isSameCourse = !open.start().isAfter(end.start()) && (end.isRevocation() || !end.start().isAfter(open.start()));
+        boolean isSameCourse = !open.start().isAfter(end.start())
+                && (end.isRevocation() || !end.start().isAfter(open.start()));
         return isSameCourse && (end.kind().isEmpty() || end.kind().equals(open.kind())) && agree(later, earlier);
     }
 

@@ -128,6 +128,18 @@ class OrderControlTest {
                 .contains("Warfarin", "out of order");
     }
 
+    @ParameterizedTest
+    @CsvSource({"DC, UD", "CA, UC", "HD, UH", "RP, UM"})
+    void prescriptionThatThePharmacyCouldNotEndStaysInEffect(String request, String response) throws Exception {
+        fixture.deliver(rde(10, "ORC|NW|P1", WARFARIN), orm(11, "ORC|" + request + "|P1"));
+
+        assertThat(card.attention(orm(12, "ORC|" + response + "|P1")))
+                .singleElement(STRING)
+                .contains("Warfarin");
+        assertThat(prescriptions()).containsExactly("Warfarin active");
+        assertThat(card.doubts(MEDICATION)).singleElement(STRING).contains("unable");
+    }
+
     @Test
     void discontinuationStopsTheOnlyPrescriptionWithBothNumbers() throws Exception {
         fixture.deliver(orm(10, "ORC|NW|P1", "RXO|W^Warfarin"), rde(11, "ORC|NW|P1|F1", "RXE||C^Coumadin"));

@@ -144,6 +144,8 @@ final class MedicationRequestMapper {
         boolean described = PharmacyDetail.of(order).isPresent();
         if (action == Action.CHANGE && !described) {
             entry.edit(request -> Uncertainty.mark(request, "A later message changes it, but does not say how."));
+        } else if (OrderControl.isRefusedEnd(order.text("ORC", 1))) {
+            entry.edit(request -> Uncertainty.mark(request, "The pharmacy was unable to end or hold it as requested."));
         } else if (described || action == Action.END || status.isPresent()) {
             entry.edit(Uncertainty::clear);
         }

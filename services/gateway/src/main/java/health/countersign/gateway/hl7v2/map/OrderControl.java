@@ -8,6 +8,11 @@ import java.util.Optional;
 final class OrderControl {
     private OrderControl() {}
 
+    /** Returns whether the filler was unable to cancel, discontinue, hold or replace the order. */
+    static boolean isRefusedEnd(String control) {
+        return control.toUpperCase(Locale.ROOT).matches("U[CDHM]");
+    }
+
     /** Returns the effect of a control code, given the FHIR status that the message gives the order, if any. */
     static Action action(String control, Optional<String> status) {
         String code = control.toUpperCase(Locale.ROOT);
