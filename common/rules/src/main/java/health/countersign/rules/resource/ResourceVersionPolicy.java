@@ -125,10 +125,11 @@ public final class ResourceVersionPolicy {
     private static boolean codesDiffer(JsonNode one, JsonNode other) {
         Set<String> codes = ResourceIdCollisionDetector.codes(one);
         Set<String> others = ResourceIdCollisionDetector.codes(other);
-        return codes.isEmpty() || others.isEmpty()
-                ? (type(one).equals(DirectoryContentPolicy.MEDICATION)
-                        && !drug(one).equals(drug(other)))
-                : Collections.disjoint(codes, others);
+        if (codes.isEmpty() || others.isEmpty()) {
+            return type(one).equals(DirectoryContentPolicy.MEDICATION)
+                    && !drug(one).equals(drug(other));
+        }
+        return Collections.disjoint(codes, others);
     }
 
     /** A finished event does not move to another time without a status that reports the correction. */

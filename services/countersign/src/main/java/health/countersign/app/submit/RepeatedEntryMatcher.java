@@ -120,7 +120,9 @@ final class RepeatedEntryMatcher {
         if (IdScopeResolver.ADDRESS.matcher(later.fullUrl()).matches() && !isShared(later)) {
             return true;
         }
-        return IdScopeResolver.uuidUrl(later).isEmpty() && later.fullUrl().isEmpty()
+        boolean hasOnlyPlainId =
+                IdScopeResolver.uuidUrl(later).isEmpty() && later.fullUrl().isEmpty();
+        return hasOnlyPlainId
                 ? ResourceVersionPolicy.isVersionByPlainId(before, after)
                 : ResourceVersionPolicy.isVersion(
                         before, after, later.fullUrl().startsWith(IdScopeResolver.UUID_PREFIX));
