@@ -64,6 +64,7 @@ class QueryPlanIT extends MemberApiTestBase {
             // The first or the last row.
             new BoundedStep("SELECT MAX(ord) FROM proposals", "SEARCH proposals"),
             new BoundedStep("WHERE appended > 0 ORDER BY ord LIMIT 1", "SCAN proposals"),
+            new BoundedStep("SELECT 1 FROM import_gaps LIMIT 1", "SCAN import_gaps"),
             new BoundedStep("FROM read_records ORDER BY number DESC LIMIT 1", "SCAN read_records"),
             // The consortium's status examines a fixed number of recent proposals.
             new BoundedStep("ORDER BY p.ord DESC LIMIT 1", "(rowid>?)"),
