@@ -17,15 +17,15 @@ import java.util.stream.Stream;
  * criterion if they have equal signatures. An empty signature matches nothing.
  */
 enum FactSignature {
-    /** The same entry id, code and date. */
+    /** Matches entries with an equal entry id, code and date. */
     IDENTIFIER,
-    /** The same content, apart from ids and from who recorded it when. */
+    /** Matches entries with equal content, apart from their ids, author and recording time. */
     CONTENT,
-    /** The same code and date, and the same dosage or value. */
+    /** Matches entries with an equal code and date, and an equal dosage or value. */
     DETAILS,
-    /** The same code and date. */
+    /** Matches entries with an equal code and date. */
     DATED_FACT,
-    /** The same allergen, problem or drug, whatever its date. */
+    /** Matches entries about one allergen, problem or drug, regardless of their dates. */
     FACT;
 
     /** The types that describe a lasting state, as opposed to an event that can happen twice on one day. */
