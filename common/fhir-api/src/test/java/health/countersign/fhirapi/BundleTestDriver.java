@@ -34,6 +34,7 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.entry.ResourceRepository;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -68,7 +69,7 @@ public final class BundleTestDriver implements AutoCloseable {
 
     /** Returns a default sender of the given organization. */
     Sender sender(String organization) {
-        Caller caller = new Caller(consortium.member(organization).self().id(), SCOPES, "feed");
+        Caller caller = new Caller(consortium.member(organization).self().id(), SCOPES, "feed", Instant.now());
         return new Sender(
                 caller,
                 BASE,
@@ -87,7 +88,7 @@ public final class BundleTestDriver implements AutoCloseable {
     /** Returns a request sender that acts for the given organization, with a token that has only the given scopes. */
     public Sender sender(String organization, String... scopes) {
         Sender defaultSender = sender(organization);
-        Caller caller = new Caller(defaultSender.caller().organization(), Set.of(scopes), "feed");
+        Caller caller = new Caller(defaultSender.caller().organization(), Set.of(scopes), "feed", Instant.now());
         return new Sender(
                 caller,
                 BASE,
@@ -261,7 +262,7 @@ public final class BundleTestDriver implements AutoCloseable {
     JsonNode read(String organization, String type, String name) {
         return consortium.member(organization).read(session -> {
             ResourceRepository resources = new ResourceRepository(session);
-            String json = new FhirResourceRenderer(resources)
+            String json = new FhirResourceRenderer(resources, Instant.now())
                     .render(resources.find(type, name).orElseThrow())
                     .json();
             return FhirJsonCodec.read(json.getBytes(UTF_8));

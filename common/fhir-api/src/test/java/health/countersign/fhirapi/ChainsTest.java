@@ -13,6 +13,7 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.Content;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -79,7 +80,7 @@ class ChainsTest {
 
     private FhirReader.Page read(String organization, Set<String> scopes, String url) {
         InMemoryConsortium.MemberNode node = consortium.member(organization);
-        Caller caller = new Caller(node.self().id(), scopes, "tester", Optional.of("ana"));
+        Caller caller = new Caller(node.self().id(), scopes, "tester", Optional.of("ana"), Instant.now());
         String[] parts = url.split("\\?", 2);
         ReadRequest request = ReadRequest.of(SearchQuery.path(parts[0]), SearchQuery.parameters(parts[1]), false);
         return node.read(session -> request.action()

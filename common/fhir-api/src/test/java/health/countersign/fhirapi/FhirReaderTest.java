@@ -21,6 +21,7 @@ import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.Content;
 import java.net.URLDecoder;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,7 @@ class FhirReaderTest {
     }
 
     private <T> T read(String organization, Set<String> scopes, Function<FhirReader, T> reading) {
-        Caller caller = new Caller(new OrganizationId(organization), scopes, "tester", Optional.of(patient(scopes)));
+        Caller caller = new Caller(new OrganizationId(organization), scopes, "tester", Optional.of(patient(scopes)), Instant.now());
         return consortium
                 .member(organization)
                 .read(session ->
@@ -279,7 +280,7 @@ class FhirReaderTest {
                 .get(0)
                 .at("/meta/versionId")
                 .asText();
-        Caller caller = new Caller(self.id(), Set.of("system/*.rs"), "tester", Optional.empty());
+        Caller caller = new Caller(self.id(), Set.of("system/*.rs"), "tester", Optional.empty(), Instant.now());
 
         RenderedResource signed = consortium
                 .member("hospital-a")

@@ -8,6 +8,7 @@ import health.countersign.platform.http.Cancellation;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class LargeBundleQueueTest {
     private static final Caller CALLER =
-            new Caller(new OrganizationId("hospital-a"), Set.of(), "feed", Optional.empty());
+            new Caller(new OrganizationId("hospital-a"), Set.of(), "feed", Optional.empty(), Instant.now());
 
     private final LargeBundleQueue<String> queue = new LargeBundleQueue<>();
     private final List<Work> started = new ArrayList<>();
@@ -64,7 +65,7 @@ class LargeBundleQueueTest {
     void anotherCallerNeverGetsTheResultOfARequest() {
         send("a", () -> true);
 
-        send(new Caller(CALLER.organization(), Set.of(), "other", Optional.empty()), "a", 70_000, Cancellation.NEVER);
+        send(new Caller(CALLER.organization(), Set.of(), "other", Optional.empty(), Instant.now()), "a", 70_000, Cancellation.NEVER);
 
         assertThat(started).hasSize(2);
     }

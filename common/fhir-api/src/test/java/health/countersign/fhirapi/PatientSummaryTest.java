@@ -26,6 +26,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -399,11 +400,11 @@ class PatientSummaryTest {
     }
 
     private static Caller staff(String organization) {
-        return new Caller(new OrganizationId(organization), Set.of("cards:read"), "nurse");
+        return new Caller(new OrganizationId(organization), Set.of("cards:read"), "nurse", Instant.now());
     }
 
     private static Caller patient(String... scopes) {
-        return new Caller(new OrganizationId(A), Set.of(scopes), "self", Optional.of(PATIENT));
+        return new Caller(new OrganizationId(A), Set.of(scopes), "self", Optional.of(PATIENT), Instant.now());
     }
 
     private JsonNode get(Caller caller, String url) {

@@ -48,6 +48,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,9 +108,9 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
         Set<String> scopes = Set.of("patient/Observation.rs?category=laboratory");
         String path = "Patient/p1/$everything";
 
-        assertThat(ids(new Caller(at, scopes, "app", Optional.of("p1")), path)).containsExactly("lab");
-        assertFails(403, () -> fhir(new Caller(at, scopes, "app", Optional.of("p2")), path));
-        assertFails(403, () -> fhir(new Caller(at, Set.of("patient/Consent.cu"), "app", Optional.of("p1")), path));
+        assertThat(ids(new Caller(at, scopes, "app", Optional.of("p1"), Instant.now()), path)).containsExactly("lab");
+        assertFails(403, () -> fhir(new Caller(at, scopes, "app", Optional.of("p2"), Instant.now()), path));
+        assertFails(403, () -> fhir(new Caller(at, Set.of("patient/Consent.cu"), "app", Optional.of("p1"), Instant.now()), path));
         assertFails(403, () -> fhir(staff(A, LAB_SCOPE), path));
     }
 
@@ -289,10 +290,10 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
         assertThat(consent.path("effect").asText()).isEqualTo("enforced");
         assertThat(consent.path("excluded").toString()).isEqualTo("[\"hospital-b\"]");
         assertThat(fhir(caller, "Consent").bundle().toString()).contains("Enforced");
-        Caller patient = new Caller(new OrganizationId(B), Set.of("patient/*.read"), "p", Optional.of(patientId(B)));
+        Caller patient = new Caller(new OrganizationId(B), Set.of("patient/*.read"), "p", Optional.of(patientId(B)), Instant.now());
         assertThat(total(patient, "Observation")).isEqualTo(2);
         Caller clinician =
-                new Caller(patient.organization(), patient.scopes(), "dr", patient.patient(), Optional.empty(), true);
+                new Caller(patient.organization(), patient.scopes(), "dr", patient.patient(), Optional.empty(), true, Instant.now());
         assertThat(total(clinician, "Observation"))
                 .isEqualTo(total(caller, "Observation"))
                 .isLessThan(2);
@@ -389,7 +390,7 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
     }
 
     private static Caller staff(String organization, String... scopes) {
-        return new Caller(new OrganizationId(organization), Set.of(scopes), "staff");
+        return new Caller(new OrganizationId(organization), Set.of(scopes), "staff", Instant.now());
     }
 
     private Caller guardian(String organization, String subject) {
@@ -399,7 +400,7 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                 subject,
                 Optional.empty(),
                 Optional.of(Set.of(patientId(organization), "sibling")),
-                false);
+                false, Instant.now());
     }
 
     private String patientId(String organization) {

@@ -23,6 +23,7 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.ResourceRepository;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,7 +105,7 @@ public class SignedReferencesTest {
     }
 
     private <T> T withReader(String organization, Function<FhirReader, T> query) {
-        Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty());
+        Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty(), Instant.now());
         return consortium
                 .member(organization)
                 .read(session ->
@@ -114,7 +115,7 @@ public class SignedReferencesTest {
     private JsonNode rendered(String organization, String type, String id) {
         CurrentResourceVersion stored = read(organization, resources -> resources.onCard(child, Optional.of(type), id))
                 .orElseThrow();
-        return FhirJsonCodec.read(read(organization, resources -> new FhirResourceRenderer(resources).render(stored))
+        return FhirJsonCodec.read(read(organization, resources -> new FhirResourceRenderer(resources, Instant.now()).render(stored))
                 .json()
                 .getBytes(UTF_8));
     }

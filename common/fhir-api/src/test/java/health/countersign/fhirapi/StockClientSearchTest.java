@@ -7,6 +7,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.platform.auth.Caller;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,7 +62,7 @@ class StockClientSearchTest {
                 "Observation?_count=0&_totalMethod=count;1"
             })
     void countsMatches(String url, int total) {
-        Caller caller = new Caller(new OrganizationId(A), Set.of("cards:read"), "tester");
+        Caller caller = new Caller(new OrganizationId(A), Set.of("cards:read"), "tester", Instant.now());
 
         assertThat(BundleTestDriver.get(consortium.member(A), caller, url)
                         .bundle()

@@ -96,7 +96,7 @@ public final class InMemoryConsortium implements AutoCloseable {
 
         /** Returns the access of this organization's staff with the scope {@code cards:read}. */
         public ResourceAccessPolicy staffAccess(SqlSession session) {
-            Caller staff = new Caller(self.id(), Set.of("cards:read"), "staff");
+            Caller staff = new Caller(self.id(), Set.of("cards:read"), "staff", Instant.now());
             return ResourceAccessPolicy.of(new ResourceRepository(session), staff, SmartScopeOperation.READ);
         }
 

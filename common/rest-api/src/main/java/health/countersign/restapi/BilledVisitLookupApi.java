@@ -21,7 +21,6 @@ import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.ConcurrencyLimiter;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.store.engine.SqlSession;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
@@ -52,15 +51,15 @@ record BilledVisitLookupApi(
         OrganizationId requester = caller.organization();
         String what = "citation search %s/%s".formatted(query.from(), query.to());
         Cancellation cancellation = Cancellation.of(context);
-        store.read(cancellation, session -> canSearchLocally(session, card, requester))
+        store.read(cancellation, session -> canSearchLocally(session, card, caller))
                 .compose(local -> auditor.record(caller, card, what, purpose).map(local))
                 .compose(local -> local
                         ? limiter.run(
                                 cancellation,
                                 () -> store.read(
                                         cancellation,
-                                        session -> new BillableVisitFinder(self, session).find(card, requester, query)))
-                        : citations.visits(card, query, purpose, cancellation))
+                                        session -> new BillableVisitFinder(self, session, caller.requestTime()).find(card, requester, query)))
+                        : citations.visits(card, query, purpose, cancellation, caller.requestTime()))
                 .compose(visits -> ApiResponse.json(200, Buffer.buffer(CanonicalJson.bytes(BillableVisit.tree(visits))))
                         .send(context))
                 .onFailure(context::fail);
@@ -70,12 +69,13 @@ record BilledVisitLookupApi(
      * Returns whether this service can search a card's visits in its own database. If it cannot, the search must be
      * forwarded to another organization. Throws if the requester is not authorized to use this service for the search.
      */
-    private boolean canSearchLocally(SqlSession session, CardId card, OrganizationId requester) {
+    private boolean canSearchLocally(SqlSession session, CardId card, Caller caller) {
+        OrganizationId requester = caller.organization();
         if (!self.shares(session, card, requester)) {
             throw Problems.notFound();
         }
         if (!requester.equals(self.id())
-                && new PeerDisclosurePolicy(self, session, WallClock.system().instant())
+                && new PeerDisclosurePolicy(self, session, caller.requestTime())
                         .isRestrictedFor(card, requester)) {
             throw PeerDisclosurePolicy.restricted();
         }

@@ -171,7 +171,7 @@ record CitationApi(
         long until = clock.millis() + RequestParameterParser.waitMillis(context);
         Cancellation cancellation = Cancellation.of(context);
         Function<SqlSession, List<CitationResult>> query =
-                session -> issue(session, caller.organization(), card, requests, after, clock.millis() < until);
+                session -> issue(session, caller, card, requests, after, clock.millis() < until);
         return waiters.awaitUntil(
                         card,
                         () -> until - clock.millis(),
@@ -195,18 +195,18 @@ record CitationApi(
      */
     private List<CitationResult> issue(
             SqlSession session,
-            OrganizationId requester,
+            Caller caller,
             CardId card,
             List<Request> requests,
             Optional<ChangeId> after,
             boolean mayWait) {
         long start = System.nanoTime();
-        CitationProofIssuer issuer = new CitationProofIssuer(self, session, contents);
+        CitationProofIssuer issuer = new CitationProofIssuer(self, session, contents, caller.requestTime());
         boolean behind = after.filter(change -> !new CommittedChangeTable(session).isCommitted(change, card))
                 .isPresent();
         List<CitationResult> results = new ArrayList<>();
         for (Request request : requests) {
-            CitationResult result = issue(session, issuer, requester, card, request);
+            CitationResult result = issue(session, issuer, caller.organization(), card, request);
             result = behind && result.isPending() ? result.asUnavailable() : result;
             if (mayWait && result.isPending()) {
                 return results.isEmpty() ? List.of(result) : results;

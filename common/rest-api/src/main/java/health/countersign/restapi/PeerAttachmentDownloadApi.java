@@ -1,16 +1,15 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.Digest;
-import health.countersign.domain.OrganizationId;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.card.PeerAttachmentAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problems;
-import health.countersign.platform.operations.WallClock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -28,12 +27,11 @@ record PeerAttachmentDownloadApi(LocalMember self, StoreExecutor store, Attachme
     }
 
     private void download(RoutingContext context) {
-        OrganizationId requester =
-                BearerAuthHandler.caller(context, ApiScopes.ATTACHMENTS).organization();
+        Caller caller = BearerAuthHandler.caller(context, ApiScopes.ATTACHMENTS);
         Digest file = RequestParameterParser.pathParameter(context, "file", Digest::new);
         HttpServerResponse response = context.response();
         store.read(session -> new PeerAttachmentAccessPolicy(self, session)
-                        .mayFetch(requester, file, WallClock.system().instant()))
+                        .mayFetch(caller.organization(), file, caller.requestTime()))
                 .compose(reader -> reader ? files.has(file) : Future.succeededFuture(false))
                 .compose(available -> available
                         ? files.readEncrypted(

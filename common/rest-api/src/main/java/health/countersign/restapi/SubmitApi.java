@@ -88,7 +88,7 @@ record SubmitApi(
         ErasedDataCheckMode registration = RequestParameterParser.registration(context);
         return store.compute(() -> reader.apply(body))
                 .compose(request -> pipeline.citations()
-                        .forRequest(purpose, Cancellation.of(context), Cancellation.NEVER)
+                        .forRequest(purpose, Cancellation.of(context), Cancellation.NEVER, caller.requestTime())
                         .complete(request.submission())
                         .compose(completed -> new DuplicateCardWarningDecorator(store, caller)
                                 .around(

@@ -54,7 +54,7 @@ class IdempotencyKeyHandlerTest {
         StoreExecutor store = new StoreExecutor(vertx, "clinic", database);
         IdempotencyKeyHandler idempotency =
                 new IdempotencyKeyHandler(store, InstantSource.fixed(Instant.parse("2026-03-01T12:00:00Z")));
-        Caller caller = new Caller(new OrganizationId("clinic"), Set.of(), "dr-who");
+        Caller caller = new Caller(new OrganizationId("clinic"), Set.of(), "dr-who", Instant.now());
         HttpSettings settings = new HttpSettings(
                 "127.0.0.1",
                 0,

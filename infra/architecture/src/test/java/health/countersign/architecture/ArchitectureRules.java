@@ -15,8 +15,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+import health.countersign.platform.operations.WallClock;
 import io.vertx.core.AbstractVerticle;
 import java.time.Clock;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -176,6 +178,27 @@ final class ArchitectureRules {
             .because("only deadlines may depend on time, and tests must be able to control the clock");
 
     @ArchTest
+    static final ArchRule ACCESS_DECISIONS_RECEIVE_THE_TIME = noClasses()
+            .that()
+            .resideInAnyPackage(Stream.of(
+                            "rules",
+                            "member",
+                            "restapi",
+                            "fhirapi",
+                            "store.entry",
+                            "store.ledger",
+                            "store.proposal",
+                            "platform.auth",
+                            "notification.stream",
+                            "notification.webhook")
+                    .map(name -> ROOT_PACKAGE + name + "..")
+                    .toArray(String[]::new))
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(WallClock.class)
+            .because("all access decisions for one request must use one instant, which is Caller.requestTime");
+
+    @ArchTest
     static final ArchRule ONE_ENVIRONMENT = noClasses()
             .that(areOutside("platform", "processes"))
             .and(areNotMain())
@@ -287,6 +310,7 @@ final class ArchitectureRules {
                 && call.getTarget().getFullName().endsWith("now()");
         return now
                 || is(call, System.class, "currentTimeMillis")
+                || is(call, InstantSource.class, "system")
                 || is(call, Clock.class, "systemUTC")
                 || is(call, Clock.class, "systemDefaultZone");
     }

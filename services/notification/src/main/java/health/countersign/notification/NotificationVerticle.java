@@ -129,8 +129,8 @@ public final class NotificationVerticle extends VerticleBase {
         SubscriptionDependencies streams = streams(config, accessPolicy, cursors, auditor);
         WebhookCoordinator.Access access =
                 new WebhookCoordinator.Access(settings.kafka(), settings.cursorKey(), resolver.apply(context));
-        webhooks = new WebhookCoordinator(
-                vertx, platform.clock(), settings.webhooks(), access, new WebhookStreamAdapter(vertx, streams), tracer);
+        WebhookStreamAdapter source = new WebhookStreamAdapter(vertx, streams, platform.clock());
+        webhooks = new WebhookCoordinator(vertx, platform.clock(), settings.webhooks(), access, source, tracer);
         webhooks.start(platform, settings.subscriptionsFile());
         StreamTicketService tickets = new StreamTicketService(
                 platform.clock(), secret(), settings.stream().session());

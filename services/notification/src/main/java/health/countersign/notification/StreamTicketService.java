@@ -103,11 +103,13 @@ final class StreamTicketService {
     }
 
     private static Ticket ticket(String text, JsonObject content) {
+        Instant issued = Instant.ofEpochMilli(content.getLong("issued"));
         Caller caller = new Caller(
                 new OrganizationId(content.getString("organization")),
                 content.getJsonArray("scopes").stream().map(String::valueOf).collect(Collectors.toSet()),
-                content.getString("subject"));
+                content.getString("subject"),
+                issued);
         SubscriberIdentity reader = new SubscriberIdentity(caller, Optional.ofNullable(content.getString("purpose")));
-        return new Ticket(text, reader, Instant.ofEpochMilli(content.getLong("issued")));
+        return new Ticket(text, reader, issued);
     }
 }

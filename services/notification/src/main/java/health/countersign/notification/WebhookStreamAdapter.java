@@ -21,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,8 @@ import java.util.Set;
  * Adapts the notification streams for use by webhooks. A webhook thus receives its notifications through the same kind
  * of subscription as a WebSocket or SSE client does.
  */
-record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) implements NotificationSource {
+record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams, InstantSource clock)
+        implements NotificationSource {
     @Override
     public Future<Start> start(WebhookSubscriptionOwner subscriber, String cursor) {
         OrganizationId organization = subscriber.organization();
@@ -101,9 +103,10 @@ record WebhookStreamAdapter(Vertx vertx, SubscriptionDependencies streams) imple
         return streams.envelope().announcement(name, id, time, data, subscriber.address());
     }
 
-    private static SubscriberIdentity reader(WebhookSubscriptionOwner subscriber) {
+    private SubscriberIdentity reader(WebhookSubscriptionOwner subscriber) {
         return new SubscriberIdentity(
-                new Caller(subscriber.organization(), Set.of(), subscriber.subject()), subscriber.purpose());
+                new Caller(subscriber.organization(), Set.of(), subscriber.subject(), clock.instant()),
+                subscriber.purpose());
     }
 
     /**

@@ -26,7 +26,7 @@ public record ExportClient(Caller caller, OrganizationDataVisibility visibility)
         Set<String> scopes = sender.scopes().stream()
                 .filter(scope -> scope.startsWith("system/"))
                 .collect(Collectors.toSet());
-        Caller system = new Caller(sender.organization(), scopes, sender.subject());
+        Caller system = new Caller(sender.organization(), scopes, sender.subject(), sender.requestTime());
         if (sender.isGuardian()
                 || system.resourceScopes(SmartScopeOperation.SEARCH).isEmpty()) {
             throw Problems.forbidden("A bulk export requires a token with a system scope, such as system/*.rs.");

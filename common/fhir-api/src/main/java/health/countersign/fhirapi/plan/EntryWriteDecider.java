@@ -55,7 +55,7 @@ final class EntryWriteDecider {
         this.resources = resources;
         this.sender = sender;
         this.self = sender.caller().organization();
-        this.renderer = new FhirResourceRenderer(resources);
+        this.renderer = new FhirResourceRenderer(resources, sender.caller().requestTime());
         this.reader = reader;
         this.writable = writable;
         this.directory = new DirectoryReferenceResolver(resources, plans);

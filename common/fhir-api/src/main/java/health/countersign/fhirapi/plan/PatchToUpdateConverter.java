@@ -96,7 +96,7 @@ public final class PatchToUpdateConverter {
             OrganizationId self = bundle.sender().caller().organization();
             new UpdateClassifier(resources, resource, self).base(self, entry.ifMatch());
         }
-        RenderedResource before = new FhirResourceRenderer(resources)
+        RenderedResource before = new FhirResourceRenderer(resources, access.now())
                 .render(
                         resource,
                         versions.stream()

@@ -38,10 +38,17 @@ public final class FhirResourceRenderer {
     private static final String REFERENCE = "reference";
 
     private final ResourceRepository resources;
+    private final Instant now;
     private final Map<CardId, ReferencedResourceLookup> links = new HashMap<>();
     private final Map<CardId, Map<String, String>> replaced = new HashMap<>();
 
-    public FhirResourceRenderer(ResourceRepository resources) {
+    /**
+     * Creates the renderer for one request.
+     *
+     * @param now the time for which the effect of a Consent is reported
+     */
+    public FhirResourceRenderer(ResourceRepository resources, Instant now) {
+        this.now = now;
         this.resources = resources;
     }
 
@@ -133,7 +140,7 @@ public final class FhirResourceRenderer {
                                     resource.card(),
                                     content.change(),
                                     tree,
-                                    resources.latestAmendment())
+                                    resources.latestAmendment(), now)
                             .enforced();
             addTag(
                     serverMeta,

@@ -50,7 +50,7 @@ public record MatchSearch(
 
     private FhirReader.Page page(List<Person> people, int count, List<SearchWarning> warnings) {
         List<Person> shown = people.stream().limit(count).toList();
-        FhirResourceRenderer renderer = new FhirResourceRenderer(new ResourceRepository(session));
+        FhirResourceRenderer renderer = new FhirResourceRenderer(new ResourceRepository(session), access.now());
         ResultBundleBuilder bundle = new ResultBundleBuilder(baseUrl, "searchset");
         bundle.link("self", "Patient/$match");
         bundle.total(people.size());

@@ -243,7 +243,7 @@ public record SearchWarningFinder(
         PrivacyNotice.ofLock(access, card).ifPresent(collector::addNotice);
         visibility
                 .epoch()
-                .flatMap(epoch -> PrivacyNotice.ofPause(session, epoch, card))
+                .flatMap(epoch -> PrivacyNotice.ofPause(access, epoch, card))
                 .ifPresent(collector::addNotice);
         new PartialCardTable(session)
                 .of(card).stream()

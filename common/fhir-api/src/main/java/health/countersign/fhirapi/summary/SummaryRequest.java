@@ -3,7 +3,6 @@ package health.countersign.fhirapi.summary;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.fhirapi.search.SearchQuery;
-import health.countersign.platform.operations.WallClock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,10 +84,7 @@ public record SummaryRequest(
 
     /** Assembles the summary from the current state of the patient's cards. */
     public FhirReader.Page run(FhirReader reader) {
-        return new SummaryBundleBuilder(
-                        patient.apply(reader),
-                        includesRestricted,
-                        WallClock.system().instant())
-                .build();
+        MedicalRecordReader record = patient.apply(reader);
+        return new SummaryBundleBuilder(record, includesRestricted, record.access().now()).build();
     }
 }

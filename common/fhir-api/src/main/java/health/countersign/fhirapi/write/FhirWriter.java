@@ -113,7 +113,7 @@ public final class FhirWriter {
      */
     ClaimCitationCollector.Completer citationsFor(Sender sender, Deadlines deadlines) {
         long due = Math.max(deadlines.until(), deadlines.referenceDeadline());
-        return citations.forRequest(sender.purpose(), sender.cancellation(), () -> clock.millis() > due);
+        return citations.forRequest(sender.purpose(), sender.cancellation(), () -> clock.millis() > due, sender.caller().requestTime());
     }
 
     /**

@@ -22,6 +22,7 @@ import health.countersign.store.entry.FhirIdAndSearchIndex;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -195,7 +196,7 @@ class BulkExportContentTest extends BulkExportFixture {
     private Future<Void> download(String status, String file, Function<byte[], Future<Void>> output) {
         StoreExecutor store = store(A);
         ExportClient client = ExportClient.of(
-                new Caller(hospital.self().id(), Set.of(SYSTEM), "warehouse"),
+                new Caller(hospital.self().id(), Set.of(SYSTEM), "warehouse", Instant.now()),
                 OrganizationDataVisibility.of(hospital.self(), false));
         return new ExportService(store, new AccessAuditor(store, InstantSource.system()), InstantSource.system())
                 .download(client, status.substring(status.lastIndexOf('/') + 1), file, output);

@@ -25,6 +25,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.SamePatientDecision;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,12 +140,12 @@ abstract class LinkedCardsFixture extends InMemoryConsortiumTestBase {
     }
 
     View staffView(String organization, CardId card) {
-        return view(new Caller(new OrganizationId(organization), Set.of("cards:read"), "nurse"), card);
+        return view(new Caller(new OrganizationId(organization), Set.of("cards:read"), "nurse", Instant.now()), card);
     }
 
     View patientView(CardId card) {
         return view(
-                new Caller(new OrganizationId(A), Set.of("patient/*.read"), "self", Optional.of(patientId(card))),
+                new Caller(new OrganizationId(A), Set.of("patient/*.read"), "self", Optional.of(patientId(card)), Instant.now()),
                 card);
     }
 

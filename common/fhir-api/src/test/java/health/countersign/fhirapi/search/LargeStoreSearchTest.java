@@ -12,6 +12,7 @@ import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -96,7 +97,7 @@ class LargeStoreSearchTest {
                 .map(parts -> Map.entry(parts[0], parts[1]))
                 .toList();
         SearchQuery query = new SearchQuery.Parser("Patient", false).read(parameters);
-        Caller caller = new Caller(new OrganizationId(HOSPITAL), Set.of("cards:read"), "tester");
+        Caller caller = new Caller(new OrganizationId(HOSPITAL), Set.of("cards:read"), "tester", Instant.now());
         return consortium.member(HOSPITAL).read(session -> {
             ResourceRepository resources = new ResourceRepository(session);
             ResourceAccessPolicy access = ResourceAccessPolicy.of(resources, caller, SmartScopeOperation.SEARCH);

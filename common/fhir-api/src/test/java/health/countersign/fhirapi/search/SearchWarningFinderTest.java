@@ -21,6 +21,7 @@ import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.proposal.ProposalTable;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +50,7 @@ class SearchWarningFinderTest extends InMemoryConsortiumTestBase {
 
     private <T> T read(String organization, boolean behind, Function<FhirReader, T> reading) {
         MemberNode node = consortium.member(organization);
-        Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty());
+        Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty(), Instant.now());
         OrganizationDataVisibility visibility = OrganizationDataVisibility.of(node.self(), behind);
         return node.read(session -> reading.apply(
                 FhirReadAndSearchApi.reader(session, caller, SmartScopeOperation.SEARCH, visibility, BASE)));

@@ -13,6 +13,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,7 @@ class SingleCardCandidateSearchTest {
 
     private SearchResult find(Map<String, String> parameters) {
         SearchQuery query = new SearchQuery.Parser(OBSERVATION, false).read(parameters.entrySet());
-        Caller caller = new Caller(new OrganizationId("hospital-a"), Set.of("cards:read"), "tester");
+        Caller caller = new Caller(new OrganizationId("hospital-a"), Set.of("cards:read"), "tester", Instant.now());
         return consortium.member("hospital-a").read(session -> {
             ResourceRepository resources = new ResourceRepository(session);
             ResourceAccessPolicy access = ResourceAccessPolicy.of(resources, caller, SmartScopeOperation.SEARCH);

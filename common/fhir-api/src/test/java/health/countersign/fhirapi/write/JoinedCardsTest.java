@@ -24,6 +24,7 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,7 +87,7 @@ class JoinedCardsTest extends InMemoryConsortiumTestBase {
     }
 
     private int countObservations(String organization, CardId card) {
-        Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty());
+        Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty(), Instant.now());
         return read(organization, session -> {
             FhirReader reader =
                     FhirReadAndSearchApi.reader(session, caller, SmartScopeOperation.SEARCH, "https://here/fhir");

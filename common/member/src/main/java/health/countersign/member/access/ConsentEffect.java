@@ -6,7 +6,6 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.card.CardRestrictions;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.GuardianConsent;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.RestrictingConsent;
@@ -30,8 +29,12 @@ public record ConsentEffect(
      * @param change the change that wrote the Consent
      */
     public static ConsentEffect of(
-            SqlSession session, CardId card, ChangeId change, JsonNode consent, Optional<Amendment> amendment) {
-        Instant now = WallClock.system().instant();
+            SqlSession session,
+            CardId card,
+            ChangeId change,
+            JsonNode consent,
+            Optional<Amendment> amendment,
+            Instant now) {
         Optional<List<OrganizationId>> readers = PermittingConsent.of(consent, amendment)
                 .filter(permit -> permit.isInEffect(now))
                 .map(PermittingConsent::readers);

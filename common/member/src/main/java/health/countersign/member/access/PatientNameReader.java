@@ -3,7 +3,6 @@ package health.countersign.member.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.reading.PreferredName;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
 
@@ -16,7 +15,7 @@ public record PatientNameReader(ResourceAccessPolicy access) {
                 .filter(access::allows)
                 .flatMap(patient -> resources.tree(patient).path("name").valueStream())
                 .toList();
-        return PreferredName.among(names, WallClock.system().instant())
+        return PreferredName.among(names, access.now())
                 .map(name -> name.path("text")
                         .asText((name.at("/given/0").asText() + " "
                                         + name.path("family").asText())

@@ -3,7 +3,6 @@ package health.countersign.member.access;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.member.card.CardRestrictions;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
@@ -47,9 +46,9 @@ public enum PrivacyNotice {
     }
 
     /** Returns a notice if a restriction applies to one of the card's parties. */
-    public static Optional<PrivacyNotice> ofPause(SqlSession session, Epoch epoch, CardId card) {
-        CardRestrictions restrictions =
-                CardRestrictions.committed(session, card, WallClock.system().instant());
+    public static Optional<PrivacyNotice> ofPause(ResourceAccessPolicy access, Epoch epoch, CardId card) {
+        SqlSession session = access.session();
+        CardRestrictions restrictions = CardRestrictions.committed(session, card, access.now());
         return restrictions.all().isEmpty()
                 ? Optional.empty()
                 : new CardTable(session)

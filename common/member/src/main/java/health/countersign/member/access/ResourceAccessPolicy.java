@@ -12,7 +12,6 @@ import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScope;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -42,13 +41,8 @@ public final class ResourceAccessPolicy {
     private final CardLockFilter locks;
     private final Optional<GuardianFilter> guardian;
 
-    /**
-     * Creates the policy for one request.
-     *
-     * @param now the time at which restrictions, emergencies and a guardian's Consents are evaluated
-     */
-    public ResourceAccessPolicy(
-            ResourceRepository resources, Caller caller, SmartScopeOperation permission, Instant now) {
+    private ResourceAccessPolicy(ResourceRepository resources, Caller caller, SmartScopeOperation permission) {
+        Instant now = caller.requestTime();
         this.resources = resources;
         this.caller = caller;
         this.permission = permission;
@@ -61,10 +55,9 @@ public final class ResourceAccessPolicy {
                 caller.guardianOf().map(patients -> new GuardianFilter(resources.session(), caller.subject(), now));
     }
 
-    /** Returns the policy that applies now. The caller must belong to the organization that owns the store. */
+    /** Returns the policy for one request. The caller must belong to the organization that owns the store. */
     public static ResourceAccessPolicy of(ResourceRepository resources, Caller caller, SmartScopeOperation permission) {
-        return new ResourceAccessPolicy(
-                resources, caller, permission, WallClock.system().instant());
+        return new ResourceAccessPolicy(resources, caller, permission);
     }
 
     private boolean isInPatientScope(String type, CardId card) {
@@ -78,6 +71,11 @@ public final class ResourceAccessPolicy {
 
     public Caller caller() {
         return caller;
+    }
+
+    /** Returns the time at which restrictions, emergencies and Consents are evaluated. */
+    public Instant now() {
+        return caller.requestTime();
     }
 
     public SqlSession session() {

@@ -1,7 +1,6 @@
 package health.countersign.member.attachment;
 
 import health.countersign.domain.Digest;
-import health.countersign.platform.operations.WallClock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -24,14 +23,16 @@ record DirectoryFileStore(Path directory) implements FileStore {
     @Override
     public Path createScratchFile() throws IOException {
         Path incoming = Files.createDirectories(directory.resolve("incoming"));
-        long cutoff = WallClock.system().instant().minus(MAX_SCRATCH_AGE).toEpochMilli();
+        Path scratch = Files.createTempFile(incoming, "", ".part");
+        // The file system's own clock sets the modification times, and on a network volume it can differ from ours.
+        long cutoff = Files.getLastModifiedTime(scratch).toMillis() - MAX_SCRATCH_AGE.toMillis();
         try (Stream<Path> files = Files.list(incoming)) {
             for (Path abandoned :
                     files.filter(file -> file.toFile().lastModified() < cutoff).toList()) {
                 Files.deleteIfExists(abandoned);
             }
         }
-        return Files.createTempFile(incoming, "", ".part");
+        return scratch;
     }
 
     @Override

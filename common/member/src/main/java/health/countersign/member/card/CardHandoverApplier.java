@@ -13,13 +13,14 @@ import health.countersign.store.ledger.HistoryGrantTable;
 import health.countersign.store.ledger.PartialCardTable;
 import health.countersign.store.ledger.PartialCardTable.Cause;
 import health.countersign.store.proposal.TouchVersionTable;
+import java.time.Instant;
 import java.util.stream.Stream;
 
 /**
  * Applies a committed handover to this organization's database. A handover is a change that replaces the list of
  * organizations that share a card.
  */
-public record CardHandoverApplier(LocalMember self, SqlSession session) {
+public record CardHandoverApplier(LocalMember self, SqlSession session, Instant now) {
 
     /**
      * Returns whether the list of parties in a change's header is outdated. The list becomes outdated when another
@@ -57,7 +58,7 @@ public record CardHandoverApplier(LocalMember self, SqlSession session) {
                             .filter(earlier -> handover.history()
                                     || HistoryGrantTable.isAlwaysShared(
                                             earlier.header().section()))
-                            .forEach(new CommittedContentApplier(self, session)::requestIfMissing);
+                            .forEach(new CommittedContentApplier(self, session, now)::requestIfMissing);
             Stream.of(Cause.NO_LONGER_PARTY, Cause.READER_ONLY, Cause.NO_LONGER_READER)
                     .forEach(cause -> partial.remove(card, cause));
             if (handover.history()) {

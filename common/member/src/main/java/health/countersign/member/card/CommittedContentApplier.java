@@ -20,6 +20,7 @@ import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
 import health.countersign.store.proposal.TouchVersionTable;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Updates a card with the content of each committed change, as soon as that content is available. */
-public record CommittedContentApplier(LocalMember self, SqlSession session) {
+public record CommittedContentApplier(LocalMember self, SqlSession session, Instant now) {
 
     /**
      * Makes the entries of a committed change the card's current versions. An entry is skipped if a later change has
@@ -55,11 +56,11 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
                 .map(keys -> commit(proposal, loadEntries(proposal), entry -> isCurrent.test(keys.touch(entry.name()))))
                 .orElse(List.of());
         if (entries.isEmpty() && header.audience().isPresent()) {
-            new WithheldChangeApplier(self, session).onWithheld(proposal);
+            new WithheldChangeApplier(self, session, now).onWithheld(proposal);
         } else if (entries.isEmpty() && self.reads(header)) {
             new MissingContentTable(session).add(proposal.id(), header.card(), header.section());
         } else if (!entries.isEmpty() && header.section() == Section.CONSENT) {
-            new WithheldChangeApplier(self, session).onConsentsChanged(header.card());
+            new WithheldChangeApplier(self, session, now).onConsentsChanged(header.card());
         }
     }
 
@@ -75,7 +76,7 @@ public record CommittedContentApplier(LocalMember self, SqlSession session) {
                 && !self.isErased(session, header)
                 && !new EntryTable(session).contains(change.id())) {
             if (header.audience().isPresent()) {
-                new WithheldChangeApplier(self, session).updateRequest(change);
+                new WithheldChangeApplier(self, session, now).updateRequest(change);
             } else {
                 new MissingContentTable(session).add(change.id(), header.card(), header.section());
             }

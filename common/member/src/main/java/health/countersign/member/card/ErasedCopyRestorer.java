@@ -10,12 +10,13 @@ import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
+import java.time.Instant;
 
 /**
  * Restores a card that this organization has erased from its own storage, when the card is given to it again. The other
  * parties assume that the organization still has what it once received, so it requests all of that content from them.
  */
-public record ErasedCopyRestorer(LocalMember self, SqlSession session) {
+public record ErasedCopyRestorer(LocalMember self, SqlSession session, Instant now) {
 
     /**
      * Ends the erasure if a committed change makes this organization a party or a reader of the card again. Call this
@@ -49,7 +50,7 @@ public record ErasedCopyRestorer(LocalMember self, SqlSession session) {
             proposals.setContentState(change.id(), ContentState.CLOSED);
         }
         if (access.grantsAccess(change, self.id())) {
-            new CommittedContentApplier(self, session).requestIfMissing(change);
+            new CommittedContentApplier(self, session, now).requestIfMissing(change);
         }
     }
 }

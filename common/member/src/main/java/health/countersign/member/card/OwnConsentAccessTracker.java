@@ -18,13 +18,13 @@ import java.util.List;
  * Each change lists the organizations that may read it by consent. This class checks that list when a change is
  * committed, to detect when this organization gains or loses access.
  */
-public record OwnConsentAccessTracker(LocalMember self, SqlSession session) {
+public record OwnConsentAccessTracker(LocalMember self, SqlSession session, Instant now) {
 
     /**
      * Updates this organization's access to the card after a change is committed. If the change's content is available,
      * store that content on the card before calling this method.
      */
-    public void onCommit(Proposal change, Instant now) {
+    public void onCommit(Proposal change) {
         Header header = change.header();
         if (!self.epoch().allows(ProtocolFeature.CONSENT)
                 || self.isAmong(header.parties())
@@ -52,12 +52,12 @@ public record OwnConsentAccessTracker(LocalMember self, SqlSession session) {
             partial.add(card, Cause.READER_ONLY);
             new CommittedChangeTable(session)
                     .ofCard(card)
-                    .forEach(earlier -> new CommittedContentApplier(self, session)
+                    .forEach(earlier -> new CommittedContentApplier(self, session, now)
                             .requestIfMissing(earlier.evidence().proposal()));
         } else if (!named) {
             // Request the content from other members. The patient has allowed this organization to read the card, but
             // the change's author did not know that yet, and left this organization off the change's list of readers.
-            new CommittedContentApplier(self, session).requestIfMissing(change);
+            new CommittedContentApplier(self, session, now).requestIfMissing(change);
         }
     }
 }

@@ -24,14 +24,14 @@ public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
         return new AttachmentTable(session)
                 .changes(file).stream()
                         .flatMap(change -> new ProposalTable(session).find(change).stream())
-                        .anyMatch(stored -> mayRead(organization, stored.proposal())
+                        .anyMatch(stored -> mayRead(organization, stored.proposal(), now)
                                 && isCurrentReader(organization, stored.header(), now));
     }
 
-    private boolean mayRead(OrganizationId organization, Proposal change) {
+    private boolean mayRead(OrganizationId organization, Proposal change, Instant now) {
         Header header = change.header();
         return self.document().reads(organization, header.section())
-                && new RestrictedEntryAccess(self, session).mayRead(change, organization)
+                && new RestrictedEntryAccess(self, session).mayRead(change, organization, now)
                 && (header.readers().contains(organization)
                         || new PeerHistoryAccessPolicy(self, session, header.card())
                                 .grantsAccess(change, organization));

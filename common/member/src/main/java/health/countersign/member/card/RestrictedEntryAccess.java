@@ -7,11 +7,11 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,11 +23,11 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
      * restricted change may be read by its audience, and by the organizations that the patient currently names. A claim
      * may be read by every organization except the other insurers.
      */
-    public boolean mayRead(Proposal change, OrganizationId organization) {
+    public boolean mayRead(Proposal change, OrganizationId organization, Instant now) {
         Header header = change.header();
         return !header.isWithheldFrom(organization)
                 || (self.document().reads(organization, header.section())
-                        && mayJoinAudience(header, organization)
+                        && mayJoinAudience(header, organization, now)
                         && new PeerHistoryAccessPolicy(self, session, header.card())
                                 .grantsAccess(change, organization));
     }
@@ -51,13 +51,11 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
                         .allMatch(base -> base.author().equals(header.author()) && base.section() == Section.MEDICAL);
     }
 
-    private boolean mayJoinAudience(Header header, OrganizationId organization) {
+    private boolean mayJoinAudience(Header header, OrganizationId organization, Instant now) {
         return header.isPayerRestricted()
                 ? !new PayerAudience(self.epoch()).readsOnlyOwnClaims(organization)
                 : new ConsentAccessEvaluator(self, session, header.card())
-                        .named(
-                                header.audience().orElseThrow().level(),
-                                WallClock.system().instant())
+                        .named(header.audience().orElseThrow().level(), now)
                         .containsKey(organization);
     }
 

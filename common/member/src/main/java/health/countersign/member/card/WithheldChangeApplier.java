@@ -16,12 +16,13 @@ import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.TouchVersionTable;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Updates the read model for committed restricted changes whose content this organization does not have. */
-record WithheldChangeApplier(LocalMember self, SqlSession session) {
+record WithheldChangeApplier(LocalMember self, SqlSession session, Instant now) {
 
     /**
      * Stops showing the entries that a change has replaced, and requests the change if this organization may read it.
@@ -57,7 +58,7 @@ record WithheldChangeApplier(LocalMember self, SqlSession session) {
                         .isEmpty();
         MissingContentTable missing = new MissingContentTable(session);
         if (sectionReader
-                && (lacksSectionKeys || new RestrictedEntryAccess(self, session).mayRead(change, self.id()))) {
+                && (lacksSectionKeys || new RestrictedEntryAccess(self, session).mayRead(change, self.id(), now))) {
             missing.add(change.id(), header.card(), header.section());
         } else if (missing.contains(change.id())) {
             missing.remove(change.id());

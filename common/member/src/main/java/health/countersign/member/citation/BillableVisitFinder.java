@@ -12,7 +12,6 @@ import health.countersign.fhir.value.FieldPath;
 import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.EntryTable;
@@ -35,7 +34,7 @@ import java.util.stream.Stream;
  * Finds a patient's billable Encounters in the local database. Use it only at an organization that is allowed to read
  * Encounters.
  */
-public record BillableVisitFinder(LocalMember self, SqlSession session) {
+public record BillableVisitFinder(LocalMember self, SqlSession session, Instant now) {
     private static final String ENCOUNTER = "Encounter";
     private static final Set<String> NO_CARE = Set.of("planned", "cancelled", "entered-in-error");
     private static final Set<String> ONGOING = Set.of("arrived", "triaged", "in-progress", "onleave");
@@ -78,8 +77,7 @@ public record BillableVisitFinder(LocalMember self, SqlSession session) {
                         query.providers().stream().map(this::namesProvider),
                         query.author().stream().map(this::isWrittenBy))
                 .toList();
-        PeerDisclosurePolicy disclosure =
-                new PeerDisclosurePolicy(self, session, WallClock.system().instant());
+        PeerDisclosurePolicy disclosure = new PeerDisclosurePolicy(self, session, now);
         List<PastVisit> matches = new LinkedCardFinder(session)
                 .of(card).stream()
                         .filter(joined -> self.shares(session, joined, requester))

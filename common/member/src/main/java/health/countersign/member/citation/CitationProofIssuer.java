@@ -15,7 +15,6 @@ import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.CitationProver;
 import health.countersign.store.content.ContentMerkleTree;
@@ -26,6 +25,7 @@ import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +46,7 @@ public final class CitationProofIssuer {
     private final LocalMember self;
     private final SqlSession session;
     private final CitedContentCache contents;
+    private final PeerDisclosurePolicy disclosure;
     /** The results of the history check, which parses a whole change if the requester joined the card later. */
     private final Map<HistoryAccess, Boolean> granted = new HashMap<>();
 
@@ -55,8 +56,10 @@ public final class CitationProofIssuer {
      * Creates an issuer.
      *
      * @param contents the cache that all requests share
+     * @param now the time of the request
      */
-    public CitationProofIssuer(LocalMember self, SqlSession session, CitedContentCache contents) {
+    public CitationProofIssuer(LocalMember self, SqlSession session, CitedContentCache contents, Instant now) {
+        this.disclosure = new PeerDisclosurePolicy(self, session, now);
         this.self = self;
         this.session = session;
         this.contents = contents;
@@ -79,7 +82,7 @@ public final class CitationProofIssuer {
 
     /** Returns whether any fields of a committed version of an entry may be disclosed. */
     public boolean mayDisclose(EntryVersion entry) {
-        return disclosure().mayDisclose(proposal(entry.change()).orElseThrow().header(), entry);
+        return disclosure.mayDisclose(proposal(entry.change()).orElseThrow().header(), entry);
     }
 
     /**
@@ -164,16 +167,12 @@ public final class CitationProofIssuer {
     private void requireDisclosable(
             Header header, OrganizationId requester, Optional<EntryVersion> entry, Set<DisclosableField> fields) {
         boolean export = requester.equals(self.id()) && fields.contains(DisclosableField.CONTENT);
-        if (disclosure().isLocked(header)
+        if (disclosure.isLocked(header)
                 || (!export
-                        && entry.filter(version -> disclosure().isConfidential(header, version))
+                        && entry.filter(version -> disclosure.isConfidential(header, version))
                                 .isPresent())) {
             throw Problems.notFound();
         }
-    }
-
-    private PeerDisclosurePolicy disclosure() {
-        return new PeerDisclosurePolicy(self, session, WallClock.system().instant());
     }
 
     private Optional<CitationProver> open(ChangeId change) {
@@ -229,7 +228,7 @@ public final class CitationProofIssuer {
         if (!self.shares(session, card, requester)) {
             throw Problems.notFound();
         }
-        if (!requester.equals(self.id()) && disclosure().isRestrictedFor(card, requester)) {
+        if (!requester.equals(self.id()) && disclosure.isRestrictedFor(card, requester)) {
             throw PeerDisclosurePolicy.restricted();
         }
     }

@@ -16,6 +16,7 @@ import health.countersign.store.entry.EntryTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -74,14 +75,16 @@ public final class ClaimCitationCollector {
      * @param purpose the caller's stated purpose of use, which the other organizations record in their audit logs
      * @param cancellation reports whether the caller has gone
      * @param overdue reports whether the response is due, so that no further submissions should be completed
+     * @param now the time of the request
      */
-    public Completer forRequest(Optional<String> purpose, Cancellation cancellation, Cancellation overdue) {
+    public Completer forRequest(
+            Optional<String> purpose, Cancellation cancellation, Cancellation overdue, Instant now) {
         Optional<RemoteCitationFetcher> fetcher =
                 peers.map(service -> new RemoteCitationFetcher(service, purpose, cancellation, overdue));
-        return submission -> complete(submission, fetcher);
+        return submission -> complete(submission, fetcher, now);
     }
 
-    private Future<Submission> complete(Submission submission, Optional<RemoteCitationFetcher> fetcher) {
+    private Future<Submission> complete(Submission submission, Optional<RemoteCitationFetcher> fetcher, Instant now) {
         boolean needsRemote = !self.reads(Section.MEDICAL);
         boolean mayAsk = fetcher.isPresent() && self.writes(Section.BILLING);
         if (submission.section() != Section.BILLING || (needsRemote && !mayAsk)) {
@@ -93,11 +96,11 @@ public final class ClaimCitationCollector {
                 return Future.succeededFuture(submission);
             }
             return needsRemote
-                    ? store.read(session -> MedicalReaderList.of(self, session, card))
+                    ? store.read(session -> MedicalReaderList.of(self, session, card, now))
                             .compose(readers -> fetcher.orElseThrow().fetch(card, readers, uncited))
                             .compose(citations -> store.read(session -> new ClaimCardAndReferenceCorrector(session)
                                     .complete(submission.withCitations(citations))))
-                    : store.read(session -> submission.withCitations(citeLocally(session, card, uncited)));
+                    : store.read(session -> submission.withCitations(citeLocally(session, card, uncited, now)));
         });
     }
 
@@ -106,8 +109,8 @@ public final class ClaimCitationCollector {
      * data, one by one, and returns the first successful response.
      */
     public Future<List<BillableVisit>> visits(
-            CardId card, BillableVisitQuery query, Optional<String> purpose, Cancellation cancellation) {
-        return store.read(cancellation, session -> MedicalReaderList.of(self, session, card))
+            CardId card, BillableVisitQuery query, Optional<String> purpose, Cancellation cancellation, Instant now) {
+        return store.read(cancellation, session -> MedicalReaderList.of(self, session, card, now))
                 .compose(readers -> peers.map(service -> service.visits(
                                 readers,
                                 query,
@@ -133,9 +136,9 @@ public final class ClaimCitationCollector {
      * Uncommitted entries and restricted entries are skipped. The claim's reviewers decide whether to accept a claim
      * that lacks some citations.
      */
-    private List<Citation> citeLocally(SqlSession session, CardId card, List<CareReference> care) {
+    private List<Citation> citeLocally(SqlSession session, CardId card, List<CareReference> care, Instant now) {
         EntryTable entries = new EntryTable(session);
-        CitationProofIssuer issuer = new CitationProofIssuer(self, session, contents);
+        CitationProofIssuer issuer = new CitationProofIssuer(self, session, contents, now);
         return care.stream()
                 .map(CareReference::reference)
                 .flatMap(reference -> entries.current(card, reference.type(), reference.id()).stream())

@@ -7,12 +7,12 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param latestChange the card's most recent committed medical change
  */
 record MedicalReaderList(List<OrganizationId> organizations, Optional<ChangeId> latestChange) {
-    static MedicalReaderList of(LocalMember self, SqlSession session, CardId card) {
+    static MedicalReaderList of(LocalMember self, SqlSession session, CardId card, Instant now) {
         List<StoredProposal.Summary> changes = new ProposalTable(session)
                 .ofCard(card).stream()
                         .filter(change ->
@@ -42,8 +42,7 @@ record MedicalReaderList(List<OrganizationId> organizations, Optional<ChangeId> 
                 .filter(id ->
                         self.epoch().isParty(parties, id) && self.document().reads(id, Section.MEDICAL));
         // An excluded organization has locked its copy, so it would deny that the entries of other authors exist.
-        CardRestrictions restrictions =
-                CardRestrictions.committed(session, card, WallClock.system().instant());
+        CardRestrictions restrictions = CardRestrictions.committed(session, card, now);
         return new MedicalReaderList(
                 Stream.concat(changes.stream().map(StoredProposal.Summary::author), readers)
                         .distinct()

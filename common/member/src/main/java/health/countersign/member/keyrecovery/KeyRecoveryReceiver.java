@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * Imports the missing section keys and change contents that another organization sent at this organization's request.
  * The received data is checked against the hashes on the ledger, so a sender of false data can do no harm.
  */
-record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
+record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRecoveryReceiver.class);
 
     /**
@@ -136,7 +136,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
                 .filter(key -> KeyId.of(key).equals(wrap.key()))
                 .ifPresent(key -> {
                     new RestrictedChangeTable(session).addKey(change.id(), Bytes.of(key));
-                    new CommittedContentApplier(self, session).materialize(change);
+                    new CommittedContentApplier(self, session, now).materialize(change);
                 });
     }
 
@@ -175,7 +175,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
                     Optional.of(appended),
                     Optional.of(ciphertext));
         }
-        new CommittedContentApplier(self, session).materialize(proposal);
+        new CommittedContentApplier(self, session, now).materialize(proposal);
     }
 
     private void importData(KeysGiven received, Proposal keyChange, Reviewer reviewer, ImportResult importResult) {
@@ -197,7 +197,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
                         new SectionKeyTable.SectionKeyRow(keyChange.id(), keys.get()));
         importResult.sections().add(requestKey);
         if (keyChange.header().audience().isPresent()) {
-            new CommittedContentApplier(self, session).materialize(keyChange);
+            new CommittedContentApplier(self, session, now).materialize(keyChange);
         }
         new ProposalTable(session)
                 .awaitingKeys(requestKey.card(), requestKey.section())
@@ -206,7 +206,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session) {
 
     private Optional<ReviewResponse> read(StoredProposal waiting, Reviewer reviewer) {
         if (waiting.state() == ProposalState.COMMITTED) {
-            new CommittedContentApplier(self, session).materialize(waiting.proposal());
+            new CommittedContentApplier(self, session, now).materialize(waiting.proposal());
             return Optional.empty();
         }
         return waiting.state().isFinal() ? Optional.empty() : reviewer.resume(session, waiting);

@@ -176,14 +176,18 @@ public final class MissingDataRecoveryService {
         }
         return memberContext
                 .store()
-                .read(session -> new KeyRecoveryReceiver(self, session).hasMissingData(record.events()))
+                .read(session -> new KeyRecoveryReceiver(
+                                self, session, memberContext.clock().instant())
+                        .hasMissingData(record.events()))
                 .compose(lacks -> lacks ? importRecord(lane, record) : Future.succeededFuture());
     }
 
     private Future<Void> importRecord(int lane, DecodedKafkaRecord record) {
         return memberContext
                 .store()
-                .write(session -> new KeyRecoveryReceiver(self, session).importData(record, reviewer))
+                .write(session -> new KeyRecoveryReceiver(
+                                self, session, memberContext.clock().instant())
+                        .importData(record, reviewer))
                 .compose(importResult -> {
                     keyRequests.resetBackoff(importResult.sections());
                     importResult

@@ -166,7 +166,7 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
         return new CommittedChangeTable(session)
                 .find(change)
                 .filter(committed -> new RestrictedEntryAccess(self, session)
-                        .mayRead(committed.evidence().proposal(), reader))
+                        .mayRead(committed.evidence().proposal(), reader, now))
                 .flatMap(committed -> new RestrictedChangeTable(session).key(change));
     }
 

@@ -45,10 +45,10 @@ public record ChangeApplier(LocalMember self, SqlSession session) {
         if (header.audience().isPresent() && !new ErasureTable(session).cover(header)) {
             new RestrictedChangeTable(session).add(proposal);
         }
-        new ErasedCopyRestorer(self, session).onCommit(change);
-        new CommittedContentApplier(self, session).materializeLatest(proposal);
-        new OwnConsentAccessTracker(self, session).onCommit(proposal, now);
-        header.handover().ifPresent(next -> new CardHandoverApplier(self, session).apply(header, next));
+        new ErasedCopyRestorer(self, session, now).onCommit(change);
+        new CommittedContentApplier(self, session, now).materializeLatest(proposal);
+        new OwnConsentAccessTracker(self, session, now).onCommit(proposal);
+        header.handover().ifPresent(next -> new CardHandoverApplier(self, session, now).apply(header, next));
         if (header.erasure().isPresent()) {
             new ErasureApplier(self, session).erase(proposal);
         }

@@ -159,6 +159,18 @@ public final class LedgerFollowerService {
         }
     }
 
+    private LedgerTransactionApplier applierOf(int lane, EpochListener epochs) {
+        return new LedgerTransactionApplier(
+                self,
+                memberContext.store(),
+                applied,
+                memberContext.waiters(),
+                epochs,
+                memberContext.tracer(),
+                memberContext.clock(),
+                lane);
+    }
+
     private Future<Void> follow(List<Head> heads, EpochListener epochs) {
         List<Future<Void>> caughtUp = new ArrayList<>();
         List<LaneFollower.Lane> lanes = new ArrayList<>();
@@ -166,14 +178,7 @@ public final class LedgerFollowerService {
             String id = self.consortium().lanes().get(lane);
             Head head = heads.get(lane);
             caughtUp.add(awaitHead(lane, id, head));
-            LedgerTransactionApplier applier = new LedgerTransactionApplier(
-                    self,
-                    memberContext.store(),
-                    applied,
-                    memberContext.waiters(),
-                    epochs,
-                    memberContext.tracer(),
-                    lane);
+            LedgerTransactionApplier applier = applierOf(lane, epochs);
             Optional<String> after = head.seq() == 0 ? Optional.empty() : Optional.of(head.transaction());
             int number = lane;
             lanes.add(new LaneFollower.Lane(id, after, (tx, height) -> {

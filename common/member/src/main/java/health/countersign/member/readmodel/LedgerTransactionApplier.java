@@ -19,7 +19,6 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.seal.LaneStateProvider;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.tracing.Span;
 import health.countersign.platform.tracing.SpanAttribute;
 import health.countersign.platform.tracing.SpanType;
@@ -36,6 +35,7 @@ import health.countersign.store.ledger.SignedTransactionTable;
 import health.countersign.store.proposal.DeferredBatchDraftTable;
 import io.vertx.core.Future;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +54,7 @@ public record LedgerTransactionApplier(
         ChangeUpdateNotifier waiters,
         EpochListener epochs,
         Tracer tracer,
+        InstantSource clock,
         int lane) {
     private static final int WHOLE_TRANSACTION = -1;
     private static final Logger LOG = LoggerFactory.getLogger(LedgerTransactionApplier.class);
@@ -176,9 +177,7 @@ public record LedgerTransactionApplier(
             BatchValidator.ChangeVerdict change = changes.get(index);
             if (change.isValid()) {
                 new ChangeApplier(self, session)
-                        .apply(
-                                new CommittedChange(change.change(), position, index),
-                                WallClock.system().instant());
+                        .apply(new CommittedChange(change.change(), position, index), clock.instant());
             } else {
                 report(session, position, index, change);
             }

@@ -76,7 +76,7 @@ record CardFlagRenderer(LocalMember self, ResourceAccessPolicy access) {
         Consumer<PrivacyNotice> add =
                 notice -> flags.addObject().put("code", notice.code()).put("message", notice.message());
         PrivacyNotice.ofLock(access, card).ifPresent(add);
-        PrivacyNotice.ofPause(access.session(), self.epoch(), card).ifPresent(add);
+        PrivacyNotice.ofPause(access, self.epoch(), card).ifPresent(add);
         if (access.isScopeLimited(card)) {
             flags.addObject().put("code", "scope-limited");
         } else if (self.reads(Section.MEDICAL)) {

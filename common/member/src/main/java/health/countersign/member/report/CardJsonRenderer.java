@@ -21,7 +21,6 @@ import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.claim.CardClaims;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.link.IdentityWarningFinder;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -122,7 +121,8 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                                 card,
                                 entry.change(),
                                 FhirJsonCodec.read(entry.body()),
-                                self.epoch().amendment()));
+                                self.epoch().amendment(),
+                                access.now()));
             }
             node.putRawValue("resource", raw(entry.body()));
         }
@@ -284,7 +284,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
         ArrayNode listed = body.putArray("parties");
         self.epoch().members(parties).stream().map(OrganizationId::value).forEach(listed::add);
         new ConsentAccessEvaluator(self, session, card)
-                .permitted(WallClock.system().instant()).entrySet().stream()
+                .permitted(access.now()).entrySet().stream()
                         .filter(permit -> allowsConsents(access, card, permit.getValue()))
                         .map(Map.Entry::getKey)
                         .filter(reader -> !self.epoch().isParty(parties, reader))

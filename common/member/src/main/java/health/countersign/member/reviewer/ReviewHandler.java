@@ -15,7 +15,6 @@ import health.countersign.platform.log.DecodedKafkaRecord;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
-import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.tracing.Span;
 import health.countersign.platform.tracing.SpanAttribute;
 import health.countersign.platform.tracing.SpanType;
@@ -25,6 +24,7 @@ import health.countersign.store.proposal.ProposalTable;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,8 @@ public record ReviewHandler(
         EventLog log,
         ChangeUpdateNotifier waiters,
         LedgerCatchUpTrigger ledger,
-        Tracer tracer) {
+        Tracer tracer,
+        InstantSource clock) {
     /**
      * The maximum number of Kafka records to review in one task on the database's writer thread. Client submissions
      * need the same thread, so this limits the number of reviews for which a submission has to wait.
@@ -134,8 +135,8 @@ public record ReviewHandler(
                                 .orElseGet(Future::succeededFuture));
     }
 
-    private static boolean isRecent(Instant appended) {
-        return Duration.between(appended, WallClock.system().instant()).abs().compareTo(MAX_NODE_LAG) < 0;
+    private boolean isRecent(Instant appended) {
+        return Duration.between(appended, clock.instant()).abs().compareTo(MAX_NODE_LAG) < 0;
     }
 
     private Optional<DecodedKafkaRecord> lastWithUnknownEpoch(RecordBatch poll) {

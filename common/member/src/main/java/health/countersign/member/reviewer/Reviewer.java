@@ -194,7 +194,7 @@ public final class Reviewer {
         ContentState content = erased ? ContentState.ERASED : reader ? ContentState.WAITING : ContentState.CLOSED;
         if (new CommittedChangeTable(session).isCommitted(proposal.id())) {
             proposals.add(proposal, ProposalState.COMMITTED, content, Optional.of(appended), ciphertext);
-            new CommittedContentApplier(self, session).materialize(proposal);
+            new CommittedContentApplier(self, session, clock.instant()).materialize(proposal);
             // The change was committed before this organization could review it. A reviewer that checks only headers
             // can still approve, because the commit proves that the header is valid. A reviewer that checks content
             // sends no response, because it would need the card as it was before the change.

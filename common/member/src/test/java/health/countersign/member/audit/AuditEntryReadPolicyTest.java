@@ -9,6 +9,7 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.store.audit.AuditActor;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.ledger.PartialCardTable;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -18,10 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AuditEntryReadPolicyTest extends InMemoryConsortiumTestBase {
     private static final OrganizationId OWN = new OrganizationId("hospital-a");
     private static final Set<String> PATIENT_SCOPES = Set.of("patient/*.read");
-    private static final Caller STAFF = new Caller(OWN, Set.of("cards:read"), "nurse");
-    private static final Caller PATIENT = new Caller(OWN, PATIENT_SCOPES, "anna", Optional.of("p"));
+    private static final Caller STAFF = new Caller(OWN, Set.of("cards:read"), "nurse", Instant.now());
+    private static final Caller PATIENT = new Caller(OWN, PATIENT_SCOPES, "anna", Optional.of("p"), Instant.now());
     private static final Caller GUARDIAN =
-            new Caller(OWN, PATIENT_SCOPES, "father", Optional.empty(), Optional.of(Set.of("p")), false);
+            new Caller(OWN, PATIENT_SCOPES, "father", Optional.empty(), Optional.of(Set.of("p")), false, Instant.now());
 
     private final CardId card = CardId.random();
 
@@ -66,7 +67,7 @@ class AuditEntryReadPolicyTest extends InMemoryConsortiumTestBase {
         "patient/*.rs, true, true"
     })
     void onlyAuditorsAndReadersOfAllTypesSeeResourceNames(String scopes, boolean forPatient, boolean seesNames) {
-        Caller reader = new Caller(OWN, Set.of(scopes.split(" ", -1)), "user", Optional.of("p"));
+        Caller reader = new Caller(OWN, Set.of(scopes.split(" ", -1)), "user", Optional.of("p"), Instant.now());
         AccessEvent stored = entry(STAFF, "fhir DocumentReference/note-1");
 
         AccessEvent visible =
@@ -94,7 +95,8 @@ class AuditEntryReadPolicyTest extends InMemoryConsortiumTestBase {
 
     @Test
     void marksPatientsAndGuardiansButNotCliniciansWithAPatientContext() {
-        Caller clinician = new Caller(OWN, Set.of("patient/*.read", "user/Patient.rs"), "doctor", Optional.of("p"));
+        Caller clinician =
+                new Caller(OWN, Set.of("patient/*.read", "user/Patient.rs"), "doctor", Optional.of("p"), Instant.now());
 
         assertThat(entry(PATIENT, "card").actor()).contains(AuditActor.PATIENT);
         assertThat(entry(GUARDIAN, "card").actor()).contains(AuditActor.GUARDIAN);

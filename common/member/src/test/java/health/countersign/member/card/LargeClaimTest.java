@@ -30,6 +30,7 @@ import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.store.content.CompressedContentCodec;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.SectionKeyContentCipher;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -219,7 +220,8 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
         Set<DisclosableField> fields =
                 RequiredCitationFinder.FIELDS.stream().map(DisclosableField::of).collect(Collectors.toSet());
         return hospital.read(session -> {
-            CitationProofIssuer issuer = new CitationProofIssuer(hospital.self(), session, new CitedContentCache());
+            CitationProofIssuer issuer =
+                    new CitationProofIssuer(hospital.self(), session, new CitedContentCache(), Instant.now());
             return references.stream()
                     .map(reference -> issuer.cite(card, new OrganizationId(OFFICE), reference, fields))
                     .toList();

@@ -16,6 +16,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.platform.http.ProblemException;
+import java.time.Instant;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -65,7 +66,7 @@ class CitationProofIssuerTest extends InMemoryConsortiumTestBase {
                 .proposal();
         CitedContentCache contents = new CitedContentCache();
         IntFunction<Citation> cite = index -> hospital.read(session -> new CitationProofIssuer(
-                        hospital.self(), session, contents)
+                        hospital.self(), session, contents, Instant.now())
                 .cite(card, new OrganizationId("billing-office"), FhirReference.of("Observation/large" + index), CODE));
         Citation first = cite.apply(0);
 
@@ -90,8 +91,8 @@ class CitationProofIssuerTest extends InMemoryConsortiumTestBase {
     }
 
     private <T> T withService(Function<CitationProofIssuer, T> call) {
-        return hospital.write(
-                session -> call.apply(new CitationProofIssuer(hospital.self(), session, new CitedContentCache())));
+        return hospital.write(session ->
+                call.apply(new CitationProofIssuer(hospital.self(), session, new CitedContentCache(), Instant.now())));
     }
 
     private static String problem(Runnable call) {

@@ -14,6 +14,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.http.Cancellation;
 import io.vertx.core.Vertx;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -66,7 +67,7 @@ class ClaimCitationCollectorTest extends InMemoryConsortiumTestBase {
         MemberNode node = consortium.member(organization);
         StoreExecutor executor = new StoreExecutor(vertx, organization, node.database());
         return ClaimCitationCollector.of(vertx, node.self(), executor, Optional.empty(), "")
-                .forRequest(Optional.empty(), Cancellation.NEVER, Cancellation.NEVER)
+                .forRequest(Optional.empty(), Cancellation.NEVER, Cancellation.NEVER, Instant.now())
                 .complete(claim)
                 .await(1, TimeUnit.MINUTES)
                 .citations();

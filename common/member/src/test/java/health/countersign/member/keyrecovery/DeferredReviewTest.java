@@ -198,8 +198,8 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
             Stream.concat(recoveryPayload.keys().stream(), Stream.of(recoveryPayload.contents()))
                     .map(events ->
                             new DecodedKafkaRecord(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events))
-                    .forEach(given -> node.write(
-                            session -> new KeyRecoveryReceiver(node.self(), session).importData(given, reviewer)));
+                    .forEach(given -> node.write(session ->
+                            new KeyRecoveryReceiver(node.self(), session, Instant.now()).importData(given, reviewer)));
         }
     }
 

@@ -50,6 +50,7 @@ import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ReviewResponseTable;
 import health.countersign.store.proposal.TouchVersionTable;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -387,8 +388,8 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
             Stream.concat(recoveryPayload.keys().stream(), Stream.of(recoveryPayload.contents()))
                     .map(events ->
                             new DecodedKafkaRecord(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events))
-                    .forEach(record -> lab.write(session ->
-                            new KeyRecoveryReceiver(lab.self(), session).importData(record, lab.reviewer())));
+                    .forEach(record -> lab.write(session -> new KeyRecoveryReceiver(lab.self(), session, Instant.now())
+                            .importData(record, lab.reviewer())));
         }
         lab.write(lab.reviewer()::resumeDeferred);
     }

@@ -7,6 +7,7 @@ import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.platform.log.DecodedKafkaRecord;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -47,8 +48,8 @@ public final class KeyExchangeFixture {
         records.forEach(events -> {
             DecodedKafkaRecord record =
                     new DecodedKafkaRecord(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events);
-            requester.write(session ->
-                    new KeyRecoveryReceiver(requester.self(), session).importData(record, requester.reviewer()));
+            requester.write(session -> new KeyRecoveryReceiver(requester.self(), session, Instant.now())
+                    .importData(record, requester.reviewer()));
         });
     }
 }

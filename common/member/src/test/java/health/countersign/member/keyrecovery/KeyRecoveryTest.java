@@ -29,6 +29,7 @@ import health.countersign.platform.log.DecodedKafkaRecord;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
 import health.countersign.store.ledger.MissingContentTable;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -286,7 +287,8 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
     private static ImportResult receive(MemberNode node, List<Event> events) {
         DecodedKafkaRecord record =
                 new DecodedKafkaRecord(new Position(Topic.KEYS, 0, 0), InMemoryConsortium.NOW, events);
-        return node.write(session -> new KeyRecoveryReceiver(node.self(), session).importData(record, node.reviewer()));
+        return node.write(session ->
+                new KeyRecoveryReceiver(node.self(), session, Instant.now()).importData(record, node.reviewer()));
     }
 
     private List<MissingContentTable.MissingContent> missing() {

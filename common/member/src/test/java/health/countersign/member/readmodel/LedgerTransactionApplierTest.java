@@ -24,6 +24,7 @@ import health.countersign.store.ledger.LaneHeadTable.Head;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,14 @@ class LedgerTransactionApplierTest extends InMemoryConsortiumTestBase {
         LaneStateProvider lanes =
                 new LaneStateProvider(executor, clinic.self().document().lanes());
         return new LedgerTransactionApplier(
-                clinic.self(), executor, lanes, waiters, new RecordingEpochListener(), Tracer.OFF, lane);
+                clinic.self(),
+                executor,
+                lanes,
+                waiters,
+                new RecordingEpochListener(),
+                Tracer.OFF,
+                InstantSource.system(),
+                lane);
     }
 
     private Transaction transaction(Proposal opening, int lane, String genesis) {

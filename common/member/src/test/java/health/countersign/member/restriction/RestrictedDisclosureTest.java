@@ -17,6 +17,7 @@ import health.countersign.member.citation.CitedContentCache;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.content.Content;
 import io.vertx.core.MultiMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -85,7 +86,7 @@ class RestrictedDisclosureTest extends RestrictionTestBase {
         BillableVisitQuery query = BillableVisitQuery.of(
                 MultiMap.caseInsensitiveMultiMap().add("from", "2026-02-01").add("author", A));
         return member(A)
-                .read(session -> new BillableVisitFinder(member(A).self(), session)
+                .read(session -> new BillableVisitFinder(member(A).self(), session, Instant.now())
                         .find(card, new OrganizationId(BILLING), query));
     }
 
@@ -97,7 +98,8 @@ class RestrictedDisclosureTest extends RestrictionTestBase {
     private String outcome(String holder, Consumer<CitationProofIssuer> request) {
         return member(holder).read(session -> {
             try {
-                request.accept(new CitationProofIssuer(member(holder).self(), session, new CitedContentCache()));
+                request.accept(new CitationProofIssuer(
+                        member(holder).self(), session, new CitedContentCache(), Instant.now()));
                 return DISCLOSED;
             } catch (ProblemException refused) {
                 return refused.problem().code();

@@ -135,7 +135,7 @@ public final class Authenticator {
         long version = endpoints.map(MemberUrlAndTokenKeyRegistry::version).orElse(0L);
         Optional<CachedCaller> cached = findCached(token).filter(seen -> seen.version() == version);
         if (cached.isPresent()) {
-            return Future.succeededFuture(cached.get().caller());
+            return Future.succeededFuture(cached.get().caller().at(clock.instant()));
         }
         return Future.succeededFuture(token).map(UnverifiedJwt::parse).compose(parsed -> {
             Instant expiry = callerExpiry(parsed);
@@ -230,7 +230,8 @@ public final class Authenticator {
         Optional<String> patient = token.claim("patient").filter(id -> guardianOf.isEmpty());
         boolean practitioner =
                 token.claim("fhirUser").filter(PRACTITIONER.asMatchPredicate()).isPresent();
-        return new Caller(organization, token.scopes(scopeClaim), token.subject(), patient, guardianOf, practitioner);
+        return new Caller(
+                organization, token.scopes(scopeClaim), token.subject(), patient, guardianOf, practitioner, now);
     }
 
     /** Returns the time at which the token expires or the next of its guardianships ends, whichever is earlier. */

@@ -1,6 +1,7 @@
 package health.countersign.platform.auth;
 
 import health.countersign.domain.OrganizationId;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
  * @param patient the id of the Patient to which the token's {@code patient/} scopes apply; empty for a guardian
  * @param guardianOf the ids of the Patients for whom a guardian may act now; absent if the caller is not a guardian
  * @param practitioner whether the token's {@code fhirUser} claim identifies the user as a member of staff
+ * @param requestTime the time at which the request was authenticated. Every access decision for the request is made for
+ *     this instant, so that a Consent cannot begin or end between two parts of one response.
  */
 public record Caller(
         OrganizationId organization,
@@ -24,7 +27,8 @@ public record Caller(
         String subject,
         Optional<String> patient,
         Optional<Set<String>> guardianOf,
-        boolean practitioner) {
+        boolean practitioner,
+        Instant requestTime) {
     private static final Pattern STAFF_SCOPE = Pattern.compile("cards:|audit:|user/|system/");
     private static final Map<String, Set<SmartScopeOperation>> CARD_SCOPES = Map.of(
             "cards:read", Set.of(SmartScopeOperation.READ, SmartScopeOperation.SEARCH),
@@ -38,12 +42,22 @@ public record Caller(
         }
     }
 
-    public Caller(OrganizationId organization, Set<String> scopes, String subject, Optional<String> patient) {
-        this(organization, scopes, subject, patient, Optional.empty(), false);
+    public Caller(
+            OrganizationId organization,
+            Set<String> scopes,
+            String subject,
+            Optional<String> patient,
+            Instant requestTime) {
+        this(organization, scopes, subject, patient, Optional.empty(), false, requestTime);
     }
 
-    public Caller(OrganizationId organization, Set<String> scopes, String subject) {
-        this(organization, scopes, subject, Optional.empty());
+    public Caller(OrganizationId organization, Set<String> scopes, String subject, Instant requestTime) {
+        this(organization, scopes, subject, Optional.empty(), requestTime);
+    }
+
+    /** Returns this caller as the sender of a later request with the same token. */
+    public Caller at(Instant time) {
+        return new Caller(organization, scopes, subject, patient, guardianOf, practitioner, time);
     }
 
     /**

@@ -20,7 +20,19 @@ class AuthenticatorTest extends TokenFixture {
 
         Caller caller = await(authenticator().authenticate(token));
 
-        assertThat(caller).isEqualTo(new Caller(LAB, Set.of("system/read", "system/write"), "dr-who"));
+        assertThat(caller)
+                .isEqualTo(new Caller(LAB, Set.of("system/read", "system/write"), "dr-who", caller.requestTime()));
+    }
+
+    @Test
+    void cachedTokenGetsTimeOfEachRequest() {
+        Authenticator authenticator = authenticator();
+        String token = issuer.issue(AUDIENCE, LAB, "dr-who", Set.of());
+        assertThat(await(authenticator.authenticate(token)).requestTime()).isEqualTo(now);
+
+        now = now.plusSeconds(60);
+
+        assertThat(await(authenticator.authenticate(token)).requestTime()).isEqualTo(now);
     }
 
     @Test

@@ -50,7 +50,9 @@ class RealIssuersTest extends TokenFixture {
 
         assertThat(refused(rsa, fixed(TWO_HOURS), token)).isEqualTo(Reason.AUDIENCE);
         audience = Optional.of("00001111-aaaa-2222-bbbb-3333cccc4444");
-        assertThat(accepted(rsa, fixed(TWO_HOURS), token)).isEqualTo(new Caller(LAB, Set.of("cards:read"), "f1b4b7a4"));
+        Caller caller = accepted(rsa, fixed(TWO_HOURS), token);
+
+        assertThat(caller).isEqualTo(new Caller(LAB, Set.of("cards:read"), "f1b4b7a4", caller.requestTime()));
     }
 
     /**
@@ -99,7 +101,7 @@ class RealIssuersTest extends TokenFixture {
         Caller caller =
                 accepted(rsa, named("https://records.example/org"), SignedTokens.sign(rsa, JWSAlgorithm.RS256, claims));
 
-        assertThat(caller).isEqualTo(new Caller(LAB, Set.of("cards:write"), "x"));
+        assertThat(caller).isEqualTo(new Caller(LAB, Set.of("cards:write"), "x", caller.requestTime()));
     }
 
     @Test

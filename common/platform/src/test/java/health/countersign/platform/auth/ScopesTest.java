@@ -3,6 +3,7 @@ package health.countersign.platform.auth;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,8 @@ class ScopesTest extends TokenFixture {
             FhirPermissionExtent search,
             FhirPermissionExtent create,
             FhirPermissionExtent delete) {
-        Caller caller = new Caller(LAB, Set.copyOf(Arrays.asList(scopes.split(" "))), "x", Optional.of("patient-1"));
+        Caller caller = new Caller(
+                LAB, Set.copyOf(Arrays.asList(scopes.split(" "))), "x", Optional.of("patient-1"), Instant.now());
 
         assertThat(List.of(
                         caller.hasScope("cards:read"),
@@ -69,7 +71,7 @@ class ScopesTest extends TokenFixture {
 
     @Test
     void patientScopesGrantNothingWithoutPatientClaim() {
-        Caller caller = new Caller(LAB, Set.of("patient/*.read"), "x");
+        Caller caller = new Caller(LAB, Set.of("patient/*.read"), "x", Instant.now());
 
         assertThat(caller.access(SmartScopeOperation.READ, "Observation")).isEqualTo(FhirPermissionExtent.NONE);
     }

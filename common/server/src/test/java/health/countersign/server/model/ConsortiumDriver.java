@@ -208,12 +208,12 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
     }
 
     Caller staff(String organization) {
-        return new Caller(new OrganizationId(organization), STAFF_SCOPES, "staff");
+        return new Caller(new OrganizationId(organization), STAFF_SCOPES, "staff", Instant.now());
     }
 
     Caller patient(String organization, String patientId) {
         return new Caller(
-                new OrganizationId(organization), Set.of("patient/*.read"), "patient", Optional.of(patientId));
+                new OrganizationId(organization), Set.of("patient/*.read"), "patient", Optional.of(patientId), Instant.now());
     }
 
     Caller guardian(String organization, String patientId) {
@@ -223,7 +223,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 GUARDIAN,
                 Optional.empty(),
                 Optional.of(Set.of(patientId)),
-                false);
+                false, Instant.now());
     }
 
     SearchResult search(Caller caller, String type, Map<String, String> parameters) {
@@ -238,8 +238,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
         SearchQuery query = new SearchQuery.Parser(type, false).read(all.entrySet());
         FhirReader.Page page = node.read(session -> new FhirReader(
                         session,
-                        new ResourceAccessPolicy(
-                                new ResourceRepository(session), caller, SmartScopeOperation.SEARCH, now),
+                        ResourceAccessPolicy.of(new ResourceRepository(session), caller.at(now), SmartScopeOperation.SEARCH),
                         OrganizationDataVisibility.of(node.self(), false),
                         BASE_URL)
                 .search(query));
