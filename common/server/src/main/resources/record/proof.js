@@ -26,8 +26,9 @@ const shown = (steps, consortium) => el('ul', { class: 'differences' }, steps.ma
  * event. The verification badge is derived from both.
  *
  * @param soon whether the check starts automatically when the browser is idle
+ * @param isOptional whether the record counts as verified without this check
  */
-function check(text, begin, soon = false) {
+function check(text, begin, soon = false, isOptional = false) {
   const place = el('div', { class: 'proof' });
   const report = (...findings) => {
     const hadFocus = place.contains(document.activeElement);
@@ -45,7 +46,7 @@ function check(text, begin, soon = false) {
     }
   };
   place.tabIndex = -1;
-  place.append(soon ? status : button(text, start, { 'data-finding': 'unchecked' }));
+  place.append(soon ? status : button(text, start, { 'data-finding': !isOptional && 'unchecked' }));
   if (soon) whenIdle(start);
   return place;
 }
@@ -96,18 +97,22 @@ function erasures(found, view) {
 
 const heads = (text, found) => quiet(text, ' ', el('code', {}, [...new Set(found.map((each) => each.head))].join(' ')));
 
-/** Whether the service hides an entry of cards whose changes have no numbers: only the whole lane of the ledger can tell. */
-const checkMissing = (cards, view) => check(words.checkMissing, async (progress) => {
+/**
+ * Checks the cards against their whole lanes of the ledger. Only this check finds invalid changes, and hidden entries of
+ * cards whose changes have no numbers.
+ */
+const checkLanes = (cards, view, isOptional = false) => check(isOptional ? words.checkInvalid : words.checkMissing, async (progress) => {
   const { complete } = await checker();
   const found = [];
   for (const card of cards) found.push(await complete(card, asker(view), (read) => progress(read)));
   return [...missing(found, view), heads(words.head, found)];
-});
+}, false, isOptional);
 
 /** What a good result does not tell: others' cards are on the lane, too, so patients do not read it. */
 const unknown = (view, numbered, others, isPartial, marks) => el('details', { 'data-finding': (isPartial || (others.length > 0 && view.isPatient)) && 'unchecked' },
   el('summary', {}, others.length || isPartial ? words.unseen : words.unseenNewest),
-  isPartial ? quiet(words.unseenInPartialView) : others.length > 0 && [quiet(view.isPatient ? words.unseenByPatients : words.unseenYet), !view.isPatient && checkMissing(others, view)],
+  isPartial ? quiet(words.unseenInPartialView) : others.length > 0 && [quiet(view.isPatient ? words.unseenByPatients : words.unseenYet), !view.isPatient && checkLanes(others, view)],
+  !isPartial && !others.length && !view.isPatient && checkLanes(view.record.cards, view, true),
   numbered.length > 0 && heads(words.lastChange, numbered),
   quiet(words.elsewhere, ' ', el('code', {}, marks[0])),
   marks.length > 1 && quiet(words.amended(marks.length), ' ', el('code', {}, marks.at(-1))));

@@ -136,8 +136,8 @@ class RecordQuestionsIT {
 
         Locator details = record.openVerification();
         assertThat(details).containsText("entries are " + VERIFIED);
-        page.getByText("Not verified: whether entries are missing").click();
-        page.getByText("Check for missing entries").click();
+        page.getByText("Not verified: whether the latest changes are withheld").click();
+        page.getByText("Check the ledger for invalid changes").click();
         assertThat(details).containsText("No entries are missing.");
         assertThat(details).containsText("1 invalid change on the ledger was ignored");
     }
