@@ -499,7 +499,7 @@ public final class Verify {
         try {
             content = fields(readCanonical(json), "change", "leaves");
             hex(content.get("change"), 32);
-            commitment = commitment(list(content.get("leaves")), pack.excerpt);
+            commitment = commitment(list(content.get("leaves")), pack.excerpt || pack.masks);
         } catch (InvalidInput unreadable) {
             return Optional.of("content %d: %s".formatted(line, explain("content-unreadable")));
         }
@@ -982,6 +982,10 @@ public final class Verify {
         final boolean proofs;
         /** Whether the pack has single changes instead of lanes. */
         final boolean excerpt;
+
+        /** Whether the pack has lanes and format version 5, which allows masked entries. */
+        boolean masks;
+
         /** The names of the files that hold FHIR Bundles. */
         final List<String> bundles;
 
@@ -1033,8 +1037,11 @@ public final class Verify {
             description.put("kind", "countersign-pack");
             description.put("lanes", (long) lanes);
             description.put("cards", List.copyOf(cards));
+            byte[] plain = utf8(canonicalJson(description));
+            description.put("v", 5L);
+            masks = !excerpt && Arrays.equals(utf8(canonicalJson(description)), document("pack.json"));
             require(
-                    Arrays.equals(utf8(canonicalJson(description)), document("pack.json")),
+                    masks || Arrays.equals(plain, document("pack.json")),
                     "pack.json does not match the files in the archive, or has an unsupported format version");
         }
 

@@ -36,6 +36,15 @@ function entries(leaves, header) {
   return found;
 }
 
+/**
+ * Returns how many entries these leaves mask, if they are what the author signed.
+ *
+ * @type {(leaves: string[][], header: {commitment: string}) => number}
+ */
+const countMasked = (leaves, header) => (leaves.length && commitment(leaves) === header.commitment
+  ? leaves.filter((leaf, at) => at % 7 === 0 && leaves.slice(at, at + 7).some(({ length }) => length < 2)).length
+  : 0);
+
 const FAILED = { header: {}, entries: new Map(), author: false, approved: [], enough: false, sealed: [] };
 
 /** Judges each change of a batch once, and only if somebody asks: most are of other cards. */
@@ -68,7 +77,8 @@ async function proven(card, proof, latest) {
       const { header, place, number, together } = batch.get(id);
       if (header.card !== card || lane !== laneOf(card, agreement.lanes.length)) return FAILED;
       if (agreement.forms.includes('numbers') !== (number !== undefined)) return FAILED;
-      return { header, agreement, place, number, together, sealed, entries: entries(maskedLeaves ?? leaves, header), ...await judge(id) };
+      const masked = countMasked(maskedLeaves ?? [], header);
+      return { header, agreement, place, number, together, sealed, masked, entries: entries(maskedLeaves ?? leaves, header), ...await judge(id) };
     }));
   }
   return changes;
@@ -201,6 +211,7 @@ const occurrences = (values) => values.reduce((counts, value) => counts.set(valu
  * The latest changes of each entry of a card that should be shown, and those that the service should open and does not.
  * A service may withhold a restricted change even from some users of its audience, such as guardians. The service of a
  * locked card withholds the changes of all other authors. In a partial view, the service may withhold any change.
+ * An organization that got the card later masks earlier versions of restricted entries, but must not mask any others.
  * `replaced` counts, for each change, the keys whose current version is withheld.
  */
 function expected(shown, standing, opened, agreement, isPartial = false) {
@@ -211,12 +222,17 @@ function expected(shown, standing, opened, agreement, isPartial = false) {
   const isLocked = isExcluded(organization, changes.map(([, { header }]) => header)) || hasEmergencyEnded(shown, changes.at(-1)?.[1]);
   const latest = new Map();
   const lastOpened = new Map();
+  const restrictedAt = new Map(changes.flatMap(([, { header }], at) => (header.audience ? header.touches.map(([key]) => [key, at]) : [])));
   let closed = 0;
   changes.forEach(([change, each], at) => {
     const { section, author, audience, touches } = each.header;
     if (!sections[section].readable || each.header.erasure || isErased(each.header)) return;
     const names = [...opened.get(change)?.entries.keys() ?? []];
     names.forEach((entry) => latest.set(entry, { change, section, author, entry }));
+    const masked = opened.get(change)?.masked ?? 0;
+    const isRedacted = masked > 0 && masked <= touches.filter(([key]) => restrictedAt.get(key) > at).length;
+    if (isRedacted && !names.length) return;
+    if (names.length && masked > 0 && !isRedacted && !isPartial && !isLocked) latest.set(change, { change, section, author });
     if (names.length) touches.forEach(([key]) => lastOpened.delete(key));
     else if (audience || isPartial || (isLocked && author !== organization)) {
       touches.forEach(([key, base]) => lastOpened.set(key, lastOpened.get(key) ?? base));

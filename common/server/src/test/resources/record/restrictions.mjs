@@ -82,3 +82,16 @@ const mask = (leaf) => [createHash('sha256').update(Buffer.concat([Buffer.of(0),
 const onlyB = [...leaves.slice(0, 7).map(mask), ...leaves.slice(7)];
 assert.deepEqual(await verifiedWith(onlyB), [false, true]);
 assert.deepEqual(await verifiedWith(onlyB.with(0, ['0'.repeat(64)])), [false, false]);
+
+/** Returns what a complete view hides if the service masks the first entries of the change that it opens. */
+async function hiddenWithMasks(count, ids) {
+  const [shown, ask] = serve(relabeled, 'hospital-b', ids);
+  const maskedLeaves = leaves.map((leaf, at) => (at < 7 * count ? mask(leaf) : leaf));
+  const changes = changesOf(relabeled).map((each) => (each.leaves.length ? { ...each, leaves: [], maskedLeaves } : each));
+  const { missing } = await verifyAll(shown, [], async (path) => ({ ...await ask(path), ...path.endsWith('/proof') && { changes } }));
+  return missing.hidden.length;
+}
+
+// One restricted version accounts for one masked entry, but not for two. The first medical change is never opened.
+assert.equal(await hiddenWithMasks(1, ['b']), 1);
+assert.equal(await hiddenWithMasks(2, []), 2);

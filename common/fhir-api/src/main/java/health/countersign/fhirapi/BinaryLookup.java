@@ -54,7 +54,7 @@ record BinaryLookup(SqlSession session, Caller caller) {
         List<AttachmentTable.Row> rows = new AttachmentTable(session).committed(file);
         for (AttachmentTable.Row row : rows) {
             EntryTable.EntryVersion entry =
-                    new EntryTable(session).of(row.change()).get(row.position());
+                    new EntryTable(session).at(row.change(), row.position()).orElseThrow();
             OrganizationId author = new ProposalTable(session)
                     .summary(row.change())
                     .orElseThrow()

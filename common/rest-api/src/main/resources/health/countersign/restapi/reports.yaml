@@ -364,8 +364,9 @@ Proof:
               items: {type: string, pattern: '^[\w-]*$'}
           maskedLeaves:
             description: |
-              The leaves of a change of which the caller may read only some entries. A leaf of any other entry has a
-              single element, which is the leaf's hash in hexadecimal.
+              The leaves of a change of which the caller may read only some entries, or whose entries were restricted
+              before this organization got the card. A leaf of a hidden entry has a single element, which is the leaf's
+              hash in hexadecimal.
             type: array
             items: {type: array, minItems: 1, maxItems: 2, items: {type: string}}
     transactions: {$ref: "#/components/schemas/Transactions"}

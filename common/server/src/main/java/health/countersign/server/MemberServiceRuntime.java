@@ -17,6 +17,7 @@ import health.countersign.member.attachment.AttachmentDownloader;
 import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.RemoteAuditLogClient;
+import health.countersign.member.card.LateReaderMigration;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.citation.ClaimCitationCollector;
 import health.countersign.member.directory.DirectorySharingTask;
@@ -235,6 +236,7 @@ public final class MemberServiceRuntime {
                 .compose(v -> reindex(FhirIdAndSearchIndex::catchUp))
                 .compose(v -> reindex(FhirIdAndSearchIndex::upgradeRows))
                 .compose(v -> indexMissingContent(Optional.empty()))
+                .compose(v -> LateReaderMigration.run(self, store, dependencies.clock().instant()))
                 .compose(v -> {
                     Future<Void> ready = readiness.start(
                             Map.of(ReadModelReadiness.LEDGER, follower::isCaughtUp, "log", startupOffsets::areReached));

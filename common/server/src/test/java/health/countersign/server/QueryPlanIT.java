@@ -61,6 +61,8 @@ class QueryPlanIT extends MemberApiTestBase {
             new BoundedStep("LIMIT 1 OFFSET ?", "(type=? AND changed>? AND changed<?)"),
             new BoundedStep("FROM cards WHERE card BETWEEN", "(card>? AND card<?)"),
             new BoundedStep("DELETE FROM idempotency", "(at<?)"),
+            // Once, at the first start after an upgrade.
+            new BoundedStep("SELECT DISTINCT r.card FROM restricted_entries r", "SCAN r"),
             // The first or the last row.
             new BoundedStep("SELECT MAX(ord) FROM proposals", "SEARCH proposals"),
             new BoundedStep("WHERE appended > 0 ORDER BY ord LIMIT 1", "SCAN proposals"),

@@ -12,6 +12,7 @@ import health.countersign.rules.resource.ResourceSectionTable.UnsupportedTypeExc
 import health.countersign.store.content.CompressedContentCodec;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.ContentMerkleTree;
+import health.countersign.store.content.RedactedContent;
 import health.countersign.store.content.SectionKeyContentCipher;
 import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
@@ -63,7 +64,9 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
         return SectionKeyContentCipher.decrypt(keys.contentKey(restrictedKey), header, ciphertext)
                 .filter(plain ->
                         isAllowed(plain, self.epoch().at(header.consortium()).orElseGet(self::epoch)))
-                .map(plain -> verifyCommitment(plain, header, keys))
+                .map(plain -> isRedacted(plain, header, ciphertext)
+                        ? verifyRedacted(plain, header)
+                        : verifyCommitment(plain, header, keys))
                 .orElseGet(() -> new ContentDecryptionResult.Damaged(MandatoryRefusalReason.CONTENT_UNREADABLE));
     }
 
@@ -76,6 +79,23 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
                 || CompressedContentCodec.of(epoch)
                         .filter(codec -> codec.accepts(plain))
                         .isPresent();
+    }
+
+    /** Only a reader can redact content. If an author has signed that form, the content is damaged. */
+    private static boolean isRedacted(byte[] plain, Header header, Bytes ciphertext) {
+        return RedactedContent.isRedacted(plain)
+                && !ciphertext.digest().equals(header.content().ciphertext());
+    }
+
+    private static ContentDecryptionResult verifyRedacted(byte[] plain, Header header) {
+        try {
+            ContentMerkleTree tree = ContentMerkleTree.of(RedactedContent.of(plain));
+            return tree.commitment().equals(header.commitment())
+                    ? new ContentDecryptionResult.Redacted(tree)
+                    : new ContentDecryptionResult.Damaged(MandatoryRefusalReason.COMMITMENT_DIFFERS);
+        } catch (UnsupportedTypeException | MalformedException e) {
+            return new ContentDecryptionResult.Damaged(MandatoryRefusalReason.CONTENT_UNREADABLE);
+        }
     }
 
     private static ContentDecryptionResult verifyCommitment(byte[] plain, Header header, SectionKeySet keys) {

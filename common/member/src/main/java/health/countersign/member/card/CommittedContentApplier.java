@@ -3,6 +3,7 @@ package health.countersign.member.card;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
@@ -22,8 +23,10 @@ import health.countersign.store.proposal.StoredProposal;
 import health.countersign.store.proposal.TouchVersionTable;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -74,13 +77,22 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
         if (self.reads(header.section())
                 && header.erasure().isEmpty()
                 && !self.isErased(session, header)
-                && !new EntryTable(session).contains(change.id())) {
+                && !hasContent(session, change.id())) {
             if (header.audience().isPresent()) {
                 new WithheldChangeApplier(self, session, now).updateRequest(change);
             } else {
                 new MissingContentTable(session).add(change.id(), header.card(), header.section());
             }
         }
+    }
+
+    /** Returns whether this organization has all entries of a change that it may have. These can be none. */
+    static boolean hasContent(SqlSession session, ChangeId change) {
+        return new EntryTable(session).contains(change)
+                || new ProposalTable(session)
+                        .find(change)
+                        .filter(StoredProposal::isRedacted)
+                        .isPresent();
     }
 
     private List<EntryKey> loadEntries(Proposal proposal) {
@@ -91,6 +103,9 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
         ProposalTable proposals = new ProposalTable(session);
         Optional<Bytes> ciphertext = proposals.find(proposal.id()).flatMap(StoredProposal::ciphertext);
         ContentDecryptionResult result = new ChangeContentDecryptor(self, session).read(proposal.header(), ciphertext);
+        if (new ChangeRedactor(self, session, now).storeIfRedacted(proposal, result)) {
+            return new EntryTable(session).keys(proposal.id());
+        }
         if (result instanceof ContentDecryptionResult.Opened opened) {
             new EntryTable(session)
                     .add(proposal, opened.content(), opened.storedBodies().get());
@@ -112,18 +127,22 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
         CardId card = proposal.header().card();
         List<EntryKey> current = entries.stream().filter(isCurrent).toList();
         if (!current.isEmpty()) {
-            List<SearchIndexEntry> index =
-                    self.searchIndexCache().take(proposal.id()).orElseGet(() -> index(proposal));
+            IntFunction<SearchIndexEntry> index = self.searchIndexCache()
+                    .take(proposal.id())
+                    .<IntFunction<SearchIndexEntry>>map(prepared -> prepared::get)
+                    .orElseGet(() -> index(proposal)::get);
             new EntryTable(session).commit(card, proposal.id(), current);
-            new FhirIdAndSearchIndex(session, self.id()).putAll(card, proposal.id(), current, index::get);
+            new FhirIdAndSearchIndex(session, self.id()).putAll(card, proposal.id(), current, index);
         }
         return entries;
     }
 
-    private List<SearchIndexEntry> index(Proposal proposal) {
+    /** Returns the index data of a change's entries by position. Redaction leaves gaps in the positions. */
+    private Map<Integer, SearchIndexEntry> index(Proposal proposal) {
         return new EntryTable(session)
                 .of(proposal.id()).stream()
-                        .map(entry -> SearchIndexEntry.of(proposal.header().card(), entry))
-                        .toList();
+                        .collect(Collectors.toMap(
+                                EntryTable.EntryVersion::position,
+                                entry -> SearchIndexEntry.of(proposal.header().card(), entry)));
     }
 }

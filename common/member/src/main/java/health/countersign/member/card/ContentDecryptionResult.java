@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
 import health.countersign.store.content.Content;
+import health.countersign.store.content.ContentMerkleTree;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,6 +13,13 @@ import java.util.function.Supplier;
 public sealed interface ContentDecryptionResult {
     default Optional<Opened> opened() {
         return this instanceof Opened opened ? Optional.of(opened) : Optional.empty();
+    }
+
+    /** Returns the Merkle tree of the content, or of the part of it that this organization has. */
+    default Optional<ContentMerkleTree> merkleTree() {
+        return this instanceof Redacted redacted
+                ? Optional.of(redacted.tree())
+                : opened().map(opened -> ContentMerkleTree.of(opened.content(), opened.resources()));
     }
 
     /**
@@ -28,6 +36,9 @@ public sealed interface ContentDecryptionResult {
             return new Opened(content, resources, keys, () -> bodies);
         }
     }
+
+    /** The content of a committed change matches the hash in its header, but some or all of its entries are masked. */
+    record Redacted(ContentMerkleTree tree) implements ContentDecryptionResult {}
 
     /** This organization is not a reader of the section, or is outside a restricted change's audience. */
     record Closed() implements ContentDecryptionResult {}

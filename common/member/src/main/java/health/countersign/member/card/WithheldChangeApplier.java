@@ -29,14 +29,16 @@ record WithheldChangeApplier(LocalMember self, SqlSession session, Instant now) 
      */
     void onWithheld(Proposal change) {
         hideReplacedEntries(change);
-        updateRequest(change);
+        if (!CommittedContentApplier.hasContent(session, change.id())) {
+            updateRequest(change);
+        }
     }
 
     /** Updates the requests for a card's restricted changes after the card's Consents have changed. */
     void onConsentsChanged(CardId card) {
         new RestrictedChangeTable(session)
                 .of(card).stream()
-                        .filter(change -> !new EntryTable(session).contains(change))
+                        .filter(change -> !CommittedContentApplier.hasContent(session, change))
                         .flatMap(change -> new CommittedChangeTable(session).find(change).stream())
                         .map(committed -> committed.evidence().proposal())
                         .filter(change -> !self.isErased(session, change.header()))

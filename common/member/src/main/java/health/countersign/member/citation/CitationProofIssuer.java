@@ -180,9 +180,8 @@ public final class CitationProofIssuer {
                 .find(change)
                 .flatMap(stored -> new ChangeContentDecryptor(self, session)
                         .read(stored.header(), stored.ciphertext())
-                        .opened())
-                .map(opened -> ContentMerkleTree.of(opened.content(), opened.resources())
-                        .prover());
+                        .merkleTree())
+                .map(ContentMerkleTree::prover);
     }
 
     private Optional<Proposal> proposal(ChangeId change) {

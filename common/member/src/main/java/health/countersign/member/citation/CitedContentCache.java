@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /**
  * Caches what citations need from a change: its header and the hashes of its content. A change is then parsed and
- * decrypted once, however many of its entries are cited. Both values are immutable, and take at most 200 kB together.
+ * decrypted once, however many of its entries are cited. Both values are immutable, and take at most 300 kB together.
  * Thread-safe.
  */
 public final class CitedContentCache {

@@ -16,8 +16,10 @@ import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
+import health.countersign.member.card.ChangeRedactor;
 import health.countersign.member.card.CommittedContentApplier;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.platform.log.DecodedKafkaRecord;
@@ -101,20 +103,27 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
             if (event instanceof RestrictedKeyGiven received) {
                 findRestrictedChange(received).ifPresent(change -> importRestrictedKey(received.key(), change));
             } else if (event instanceof ContentGiven received) {
-                findAwaitingChange(received).ifPresent(proposal -> {
-                    store(proposal, received.ciphertext(), record.appendTime());
-                    Header header = proposal.header();
-                    importResult.sections().add(new KeyRequestRecordKey(header.card(), header.section(), self.id()));
-                });
+                findAwaitingChange(received)
+                        .filter(change -> isSigned(received, change))
+                        .ifPresent(change -> store(change, received.ciphertext(), record.appendTime(), importResult));
             }
         }
         for (Event event : record.events()) {
             if (event instanceof KeysGiven received) {
                 findKeyChange(received).ifPresent(keyChange -> importData(received, keyChange, reviewer, importResult));
+            } else if (event instanceof ContentGiven received) {
+                // Redacted content has no signed digest, so only the keys that precede it can verify it.
+                findAwaitingChange(received)
+                        .filter(change ->
+                                new ChangeRedactor(self, session, now).accepts(change.header(), received.ciphertext()))
+                        .ifPresent(change -> store(change, received.ciphertext(), record.appendTime(), importResult));
             }
         }
-
         return importResult;
+    }
+
+    private static boolean isSigned(ContentGiven received, Proposal change) {
+        return received.ciphertext().digest().equals(change.header().content().ciphertext());
     }
 
     /** Returns the restricted change that a received key belongs to, if this organization is waiting for that key. */
@@ -150,9 +159,6 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
                 .map(change -> change.evidence().proposal())
                 .filter(proposal -> (self.reads(session, proposal.header())
                                 || new MissingContentTable(session).contains(proposal.id()))
-                        && received.ciphertext()
-                                .digest()
-                                .equals(proposal.header().content().ciphertext())
                         && new ProposalTable(session)
                                 .find(proposal.id())
                                 .flatMap(StoredProposal::ciphertext)
@@ -163,7 +169,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
      * Stores a change's encrypted content that was recovered from another organization. The content is then processed
      * as if it had arrived with the original proposal.
      */
-    private void store(Proposal proposal, Bytes ciphertext, Instant appended) {
+    private void store(Proposal proposal, Bytes ciphertext, Instant appended, ImportResult importResult) {
         ProposalTable proposals = new ProposalTable(session);
         if (proposals.state(proposal.id()).isPresent()) {
             proposals.reopen(proposal.id(), ciphertext);
@@ -176,6 +182,8 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
                     Optional.of(ciphertext));
         }
         new CommittedContentApplier(self, session, now).materialize(proposal);
+        Header header = proposal.header();
+        importResult.sections().add(new KeyRequestRecordKey(header.card(), header.section(), self.id()));
     }
 
     private void importData(KeysGiven received, Proposal keyChange, Reviewer reviewer, ImportResult importResult) {
@@ -244,7 +252,8 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
      * </ul>
      *
      * <p>Comparing key ids would not be enough, because the ledger records no id for the index key. The exception is
-     * a restricted change, which this organization may be unable to decrypt. Its header has that id.
+     * a restricted change, which this organization may be unable to decrypt. Its header has that id. If the
+     * sender has only redacted content, the restricted change that caused the redaction provides the id.
      */
     private boolean matchesChange(Proposal keyChange, SectionKeySet keys) {
         if (keyChange.header().audience().isPresent()) {
@@ -252,13 +261,22 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
         }
         Set<TouchKey> touched =
                 keyChange.header().touches().stream().map(Touch::key).collect(Collectors.toSet());
-        return new ProposalTable(session)
-                .find(keyChange.id())
-                .flatMap(StoredProposal::ciphertext)
-                .flatMap(ciphertext ->
-                        SectionKeyContentCipher.decrypt(keys.section().array(), keyChange.header(), ciphertext))
-                .filter(plain -> names(plain).map(keys::touch).allMatch(touched::contains))
-                .isPresent();
+        Optional<Bytes> signed = new ProposalTable(session).find(keyChange.id()).flatMap(StoredProposal::ciphertext);
+        return signed.isEmpty()
+                ? matchesRestrictedSuccessor(keyChange.header(), keys)
+                : SectionKeyContentCipher.decrypt(keys.section().array(), keyChange.header(), signed.get())
+                        .filter(plain -> names(plain).map(keys::touch).allMatch(touched::contains))
+                        .isPresent();
+    }
+
+    private boolean matchesRestrictedSuccessor(Header keyChange, SectionKeySet keys) {
+        return new RestrictedChangeTable(session)
+                .writersOf(keyChange.card(), keyChange.contentTouches()).values().stream()
+                        .flatMap(Set::stream)
+                        .distinct()
+                        .flatMap(change -> RestrictedEntryAccess.findHeader(session, change).stream())
+                        .flatMap(header -> header.audience().stream())
+                        .anyMatch(audience -> audience.index().equals(keys.indexKeyId()));
     }
 
     private static Stream<String> names(byte[] plain) {

@@ -5,13 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Citation;
 import health.countersign.domain.Header;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.ChangeContentDecryptor;
-import health.countersign.member.card.ContentDecryptionResult;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.platform.auth.SmartScope;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.content.ContentMerkleTree;
 import health.countersign.store.engine.SqlSession;
@@ -74,7 +73,7 @@ public record CardProofBuilder(LocalMember self, SqlSession session, ResourceAcc
 
         /** Returns whether at least one entry is disclosed. */
         public boolean hasContent() {
-            return !leaves.isEmpty() || !maskedLeaves.isEmpty();
+            return !leaves.isEmpty() || maskedLeaves.valueStream().anyMatch(leaf -> leaf.size() > 1);
         }
 
         private long length() {
@@ -141,33 +140,25 @@ public record CardProofBuilder(LocalMember self, SqlSession session, ResourceAcc
                 .find(place.change())
                 .flatMap(proposal -> new ChangeContentDecryptor(self, session)
                         .read(proposal.header(), proposal.ciphertext())
-                        .opened()
-                        .flatMap(opened -> disclose(place, proposal.header(), opened)))
+                        .merkleTree()
+                        .flatMap(tree -> disclose(place, proposal.header(), tree)))
                 .orElseGet(() -> new DisclosedChange(place, JSON.arrayNode(), JSON.arrayNode()));
     }
 
-    /** Returns the leaves of a change, or empty if it has entries and the caller may read none of them. */
-    private Optional<DisclosedChange> disclose(
-            TransactionRef place, Header header, ContentDecryptionResult.Opened opened) {
-        List<Boolean> allowed = opened.content().entries().stream()
-                .map(entry -> access.allows(AuthoredEntry.of(header, entry)))
-                .toList();
-        boolean whole = !allowed.contains(false);
-        if (!whole && !allowed.contains(true)) {
+    /**
+     * Returns the leaves of a change, or empty if the caller's own limits hide all of its entries. A caller without
+     * limits gets the hashes of a change that is entirely masked, to check that restricted changes account for them.
+     */
+    private Optional<DisclosedChange> disclose(TransactionRef place, Header header, ContentMerkleTree tree) {
+        List<List<String>> disclosed = tree.disclose(entry -> !access.allows(AuthoredEntry.of(header, entry)));
+        long masked = disclosed.stream().filter(leaf -> leaf.size() == 1).count();
+        if (masked == disclosed.size() && !access.allowsAll(SmartScope.ANY, header.card())) {
             return Optional.empty();
         }
-        ContentMerkleTree tree = ContentMerkleTree.of(opened.content(), opened.resources());
         ArrayNode leaves = JSON.arrayNode();
-        tree.forEach((random, value) -> {
-            int index = leaves.size();
-            if (allowed.get(index / Citation.LEAVES_PER_ENTRY)) {
-                leaves.addArray().add(random.base64()).add(value.base64());
-            } else {
-                leaves.addArray().add(tree.leafHash(index).hex());
-            }
-        });
+        disclosed.forEach(leaf -> leaf.forEach(leaves.addArray()::add));
         return Optional.of(
-                whole
+                masked == 0
                         ? new DisclosedChange(place, leaves, JSON.arrayNode())
                         : new DisclosedChange(place, JSON.arrayNode(), leaves));
     }

@@ -59,7 +59,7 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
 
     private boolean lists(Header header, Supplier<List<Content.Entry>> content) {
         CardId card = header.card();
-        if (access.conceals(header)) {
+        if (access.conceals(header) || isConcealedByRedaction(header, content)) {
             return false;
         }
         if (access.allowsAll(SmartScope.ANY, card)
@@ -72,6 +72,17 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
                 ? !access.isScopeLimited(card)
                         && (access.lock(card).isEmpty() || header.author().equals(self.id()))
                 : entries.stream().anyMatch(entry -> allows(header, entry));
+    }
+
+    /** A change whose entries are all masked would tell the caller that a restricted entry exists. */
+    private boolean isConcealedByRedaction(Header header, Supplier<List<Content.Entry>> content) {
+        return !self.isAddressed(header)
+                && !access.announcesWithheldEntries()
+                && new ProposalTable(access.session())
+                        .find(ChangeId.of(header))
+                        .filter(StoredProposal::isRedacted)
+                        .isPresent()
+                && content.get().isEmpty();
     }
 
     private boolean allows(Header header, Content.Entry entry) {

@@ -13,7 +13,9 @@ import health.countersign.rules.resource.CitableEntryFields;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import javax.crypto.Mac;
 
 /**
@@ -21,14 +23,15 @@ import javax.crypto.Mac;
  * resources appear in the same order as in the content. The change's header contains a hash of the tree's root.
  */
 public final class ContentMerkleTree {
-    private record Leaf(Bytes random, Bytes value, Digest hash) {}
+    /** A leaf. The salt and the value are absent if its entry is masked. */
+    private record Leaf(Optional<Bytes> random, Optional<Bytes> value, Digest hash) {}
 
-    private final Bytes seed;
+    private final List<Optional<Content.Entry>> entries;
     private final List<Leaf> leaves;
     private final MerklePathCalculator tree;
 
-    private ContentMerkleTree(Bytes seed, List<Leaf> leaves) {
-        this.seed = seed;
+    private ContentMerkleTree(List<Optional<Content.Entry>> entries, List<Leaf> leaves) {
+        this.entries = entries;
         this.leaves = leaves;
         this.tree = new MerklePathCalculator(leaves.stream().map(Leaf::hash).toList());
     }
@@ -41,16 +44,43 @@ public final class ContentMerkleTree {
     public static ContentMerkleTree of(Content content, List<JsonNode> resources) {
         Mac mac = Sha256.mac(content.seed().array());
         List<Leaf> leaves = new ArrayList<>(content.entries().size() * Citation.LEAVES_PER_ENTRY);
-        for (int entry = 0; entry < resources.size(); entry++) {
-            CitableEntryFields summary = CitableEntryFields.forCommitment(resources.get(entry));
-            byte[] body = content.entries().get(entry).body().array();
-            for (DisclosableField field : DisclosableField.values()) {
-                byte[] random = salt(mac, entry, field);
-                byte[] value = value(field, summary, body);
-                leaves.add(new Leaf(Bytes.of(random), Bytes.of(value), MerkleTree.leaf(random, value)));
-            }
+        for (int position = 0; position < resources.size(); position++) {
+            int entry = position;
+            addLeaves(leaves, content.entries().get(entry), resources.get(entry), field -> salt(mac, entry, field));
         }
-        return new ContentMerkleTree(content.seed(), leaves);
+        return new ContentMerkleTree(
+                content.entries().stream().map(Optional::of).toList(), leaves);
+    }
+
+    /** Computes the Merkle tree of content that has masked entries. */
+    public static ContentMerkleTree of(RedactedContent content) {
+        List<Leaf> leaves = new ArrayList<>();
+        for (RedactedContent.Part part : content.parts()) {
+            part.entry()
+                    .ifPresentOrElse(
+                            entry -> addLeaves(
+                                    leaves,
+                                    entry,
+                                    entry.resource(),
+                                    field -> part.leaves().get(field.position()).array()),
+                            () -> part.leaves()
+                                    .forEach(hash -> leaves.add(new Leaf(
+                                            Optional.empty(), Optional.empty(), Digest.ofBytes(hash.array())))));
+        }
+        return new ContentMerkleTree(
+                content.parts().stream().map(RedactedContent.Part::entry).toList(), leaves);
+    }
+
+    private static void addLeaves(
+            List<Leaf> leaves, Content.Entry entry, JsonNode resource, Function<DisclosableField, byte[]> salts) {
+        CitableEntryFields summary = CitableEntryFields.forCommitment(resource);
+        byte[] body = entry.body().array();
+        for (DisclosableField field : DisclosableField.values()) {
+            byte[] random = salts.apply(field);
+            byte[] value = value(field, summary, body);
+            leaves.add(new Leaf(
+                    Optional.of(Bytes.of(random)), Optional.of(Bytes.of(value)), MerkleTree.leaf(random, value)));
+        }
     }
 
     /**
@@ -61,22 +91,59 @@ public final class ContentMerkleTree {
         return ContentCommitmentCalculator.of(leaves.size(), tree.root());
     }
 
-    /** Passes the salt and the value of every Merkle leaf to the consumer, in order. */
-    public void forEach(BiConsumer<Bytes, Bytes> consumer) {
-        leaves.forEach(leaf -> consumer.accept(leaf.random(), leaf.value()));
+    /** Returns the change's entries in order. A masked entry is empty. */
+    public List<Optional<Content.Entry>> entries() {
+        return entries;
     }
 
-    /** Returns the hash of the leaf at an index. It reveals nothing about the value, because the leaf is salted. */
-    public Digest leafHash(int index) {
-        return leaves.get(index).hash();
+    /**
+     * Returns the leaves as a proof lists them. A leaf is its salt and its value in base64url. The leaf of a masked
+     * entry is only its hash in hex, which reveals nothing about the value, because the leaf is salted.
+     *
+     * @param masks selects further entries to mask
+     */
+    public List<List<String>> disclose(Predicate<Content.Entry> masks) {
+        List<List<String>> disclosed = new ArrayList<>();
+        for (int position = 0; position < entries.size(); position++) {
+            boolean masked = entries.get(position).filter(masks.negate()).isEmpty();
+            for (Leaf leaf : leavesOf(position)) {
+                disclosed.add(
+                        masked
+                                ? List.of(leaf.hash().hex())
+                                : List.of(
+                                        leaf.random().orElseThrow().base64(),
+                                        leaf.value().orElseThrow().base64()));
+            }
+        }
+        return disclosed;
+    }
+
+    /** Returns the content without the selected entries. */
+    public RedactedContent redact(Predicate<Content.Entry> masks) {
+        List<RedactedContent.Part> parts = new ArrayList<>();
+        for (int position = 0; position < entries.size(); position++) {
+            Optional<Content.Entry> entry = entries.get(position).filter(masks.negate());
+            parts.add(new RedactedContent.Part(
+                    entry,
+                    leavesOf(position).stream()
+                            .map(leaf -> entry.isPresent()
+                                    ? leaf.random().orElseThrow()
+                                    : Bytes.of(leaf.hash().bytes()))
+                            .toList()));
+        }
+        return new RedactedContent(parts);
+    }
+
+    private List<Leaf> leavesOf(int position) {
+        return leaves.subList(position * Citation.LEAVES_PER_ENTRY, (position + 1) * Citation.LEAVES_PER_ENTRY);
     }
 
     /** Returns the part of this tree that citations need. It does not retain the content. */
     public CitationProver prover() {
-        return new CitationProver(seed, tree);
+        return new CitationProver(leaves.stream().map(Leaf::random).toList(), tree);
     }
 
-    static byte[] salt(Mac seeded, int entry, DisclosableField field) {
+    private static byte[] salt(Mac seeded, int entry, DisclosableField field) {
         return seeded.doFinal((entry + "/" + field.wire()).getBytes(StandardCharsets.UTF_8));
     }
 

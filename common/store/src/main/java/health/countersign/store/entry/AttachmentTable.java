@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -57,17 +58,17 @@ public record AttachmentTable(SqlSession session) {
         }
     }
 
-    /** Records the attachments of a stored proposal. Idempotent. */
-    void add(Proposal proposal, Content content) {
-        for (int position = 0; position < content.entries().size(); position++) {
-            for (AttachmentReference.AttachmentField field : AttachmentReference.findAll(
-                    content.entries().get(position).body().array())) {
+    /** Records the attachments of a stored proposal's entries, which are given by position. Idempotent. */
+    void add(Proposal proposal, Map<Integer, Content.Entry> entries) {
+        for (Map.Entry<Integer, Content.Entry> placed : entries.entrySet()) {
+            for (AttachmentReference.AttachmentField field :
+                    AttachmentReference.findAll(placed.getValue().body().array())) {
                 session.update(
                         "INSERT INTO attachments (ord, place, attachment, file, state, open_until) VALUES"
                                 + " ((SELECT ord FROM proposals WHERE change_id = ?), ?, ?, ?, 'wanted', ?)"
                                 + " ON CONFLICT DO NOTHING",
                         proposal.id().hex(),
-                        position,
+                        placed.getKey(),
                         field.attachment().text(),
                         field.attachment().file().hex(),
                         proposal.header().deadline().toEpochMilli());

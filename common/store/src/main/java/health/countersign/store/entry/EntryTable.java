@@ -8,6 +8,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.store.content.Content;
+import health.countersign.store.content.RedactedContent;
 import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ProposalState;
@@ -17,7 +18,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Stores every version of the card entries that this organization can read. */
 public record EntryTable(SqlSession session) {
@@ -60,15 +63,55 @@ public record EntryTable(SqlSession session) {
     public void add(Proposal proposal, Content content, List<Bytes> bodies) {
         Header header = proposal.header();
         add(proposal.id(), header.card(), header.section(), content.entries(), bodies);
-        new AttachmentTable(session).add(proposal, content);
+        new AttachmentTable(session).add(proposal, byPosition(content.entries()));
+    }
+
+    /**
+     * Makes the entries of redacted content the only stored entries of a change. Files that only the masked entries
+     * refer to are scheduled for deletion.
+     *
+     * @param compress whether to store the bodies in the compressed form
+     */
+    public void replace(Proposal proposal, RedactedContent content, boolean compress) {
+        Header header = proposal.header();
+        NavigableMap<Integer, Content.Entry> entries = content.entries();
+        long ord = ord(proposal.id());
+        for (EntryKey stored : keys(proposal.id())) {
+            if (!entries.containsKey(stored.position())) {
+                String row = " WHERE ord = ? AND place = ?";
+                session.update(
+                        FileDeletionCandidateTable.expireNowSql(" FROM attachments" + row), ord, stored.position());
+                session.update("DELETE FROM attachments" + row, ord, stored.position());
+                session.update("DELETE FROM entries" + row, ord, stored.position());
+            }
+        }
+        List<Bytes> bodies = StoredBodyCodec.encode(List.copyOf(entries.values()), compress);
+        add(proposal.id(), header.card(), header.section(), entries, bodies);
+        new AttachmentTable(session).add(proposal, entries);
+    }
+
+    private static NavigableMap<Integer, Content.Entry> byPosition(List<Content.Entry> entries) {
+        NavigableMap<Integer, Content.Entry> positions = new TreeMap<>();
+        entries.forEach(entry -> positions.put(positions.size(), entry));
+        return positions;
     }
 
     void add(ChangeId change, CardId card, Section section, List<Content.Entry> entries, List<Bytes> bodies) {
+        add(change, card, section, byPosition(entries), bodies);
+    }
+
+    private void add(
+            ChangeId change,
+            CardId card,
+            Section section,
+            NavigableMap<Integer, Content.Entry> entries,
+            List<Bytes> bodies) {
         long ord = ord(change);
         List<Object[]> rows = new ArrayList<>();
-        for (int position = 0; position < entries.size(); position++) {
-            Content.Entry entry = entries.get(position);
-            byte[] body = bodies.get(position).array();
+        for (Map.Entry<Integer, Content.Entry> placed : entries.entrySet()) {
+            int position = placed.getKey();
+            Content.Entry entry = placed.getValue();
+            byte[] body = bodies.get(rows.size()).array();
             rows.add(new Object[] {ord, position, card.value(), section.wire(), entry.type(), entry.id(), body});
             if (entry.type().equals(PatientIndex.TYPE)) {
                 new PatientIndex(session).add(change, position, entry.id(), entry.body());

@@ -4,10 +4,16 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
 import health.countersign.store.engine.SqlSession;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Stores which committed changes are restricted, and the keys of those that this organization may read. */
 public record RestrictedChangeTable(SqlSession session) {
@@ -36,6 +42,28 @@ public record RestrictedChangeTable(SqlSession session) {
                 "SELECT change_id FROM restricted_entries WHERE card = ?",
                 row -> new ChangeId(row.getString(1)),
                 card.value()));
+    }
+
+    /** Returns the restricted changes that have written each of the given items. Other items are omitted. */
+    public Map<TouchKey, Set<ChangeId>> writersOf(CardId card, List<Touch> touches) {
+        return session
+                .listIn(
+                        "SELECT touch, change_id FROM restricted_entries WHERE card = ? AND touch IN (%s)",
+                        row -> Map.entry(new TouchKey(row.getString(1)), new ChangeId(row.getString(2))),
+                        touches.stream().map(touch -> touch.key().hex()).toList(),
+                        card.value())
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toSet())));
+    }
+
+    /** Returns the cards that have restricted changes, and whose history an organization was given. Reads all rows. */
+    public List<CardId> cardsWithHistoryGrantedTo(OrganizationId organization) {
+        return session.list(
+                "SELECT DISTINCT r.card FROM restricted_entries r WHERE EXISTS (SELECT 1 FROM card_readers g"
+                        + " WHERE g.card = r.card AND g.organization = ? AND g.whole = 1)",
+                row -> new CardId(row.getString(1)),
+                organization.value());
     }
 
     /** Returns whether the current version of any medical entry of a card is withheld from this organization. */

@@ -90,6 +90,13 @@ public record StoredProposal(
             ProposalState state,
             Optional<Instant> appended) {}
 
+    /** Returns whether the stored ciphertext is not the signed one, because it holds {@link RedactedContent}. */
+    public boolean isRedacted() {
+        return ciphertext
+                .filter(stored -> !stored.digest().equals(header().content().ciphertext()))
+                .isPresent();
+    }
+
     /** Returns whether the proposal will never be committed. */
     public boolean hasFailed() {
         return state == ProposalState.REJECTED || state == ProposalState.EXPIRED;

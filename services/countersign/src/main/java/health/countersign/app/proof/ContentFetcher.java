@@ -2,6 +2,7 @@ package health.countersign.app.proof;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.client.ProblemException;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -89,7 +91,7 @@ public record ContentFetcher(RestClient api, boolean includesRestricted) {
             } else if (!includesRestricted && hasLabel(entries) && isRestricted(card, id)) {
                 restricted++;
             } else {
-                contents.add(fetch(card, id, entries.size()));
+                contents.add(fetchWhole(card, id, entries.size()).orElseGet(() -> fetchMasked(card, id)));
             }
         }
         return new FetchedContents(
@@ -140,21 +142,41 @@ public record ContentFetcher(RestClient api, boolean includesRestricted) {
                 .toList();
     }
 
-    private DisclosedContent fetch(CardId card, ChangeId change, int entries) {
+    /** Returns the content of a change, or empty if the change has more entries than the service has listed. */
+    private Optional<DisclosedContent> fetchWhole(CardId card, ChangeId change, int entries) {
         List<DisclosedContent.Leaf> leaves = new ArrayList<>();
         for (int entry = 0; entry < entries; entry++) {
-            Citation citation = citation(get("/v1/cards/%s/changes/%s/citation?entry=%d&fields=%s&reason=export"
-                    .formatted(card, change, entry, ALL_FIELDS)));
+            Response response = api.get("/v1/cards/%s/changes/%s/citation?entry=%d&fields=%s&reason=export"
+                            .formatted(card, change, entry, ALL_FIELDS))
+                    .await();
+            if (response.status() == 404) {
+                return Optional.empty();
+            }
+            Citation citation = citation(requireSuccess(response));
             citation.opened().forEach(leaf -> leaves.add(new DisclosedContent.Leaf(leaf.random(), leaf.value())));
             if (!citation.change().equals(change)) {
                 throw new MalformedException("/opened", "the service returned the Merkle proof of a different change");
             }
             if (citation.leaves() != entries * Citation.LEAVES_PER_ENTRY) {
-                throw new MalformedException(
-                        "/opened", "the service returned a Merkle proof with the wrong number of leaves");
+                return Optional.empty();
             }
         }
-        return new DisclosedContent(change, leaves);
+        return Optional.of(new DisclosedContent(change, leaves));
+    }
+
+    /** Returns the content of a change of which the organization has only some entries. */
+    private DisclosedContent fetchMasked(CardId card, ChangeId change) {
+        Response proof = get("/v1/cards/%s/changes/%s/proof".formatted(card, change));
+        List<List<?>> leaves = FhirJsonCodec.read(proof.body().getBytes())
+                .at("/changes/0/maskedLeaves")
+                .valueStream()
+                .<List<?>>map(leaf -> leaf.valueStream().map(JsonNode::asText).toList())
+                .toList();
+        try {
+            return DisclosedContent.of(change, leaves);
+        } catch (IllegalArgumentException malformed) {
+            throw new MalformedException("/changes", "the service returned a proof with the wrong number of leaves");
+        }
     }
 
     private static Citation citation(Response response) {
@@ -166,7 +188,10 @@ public record ContentFetcher(RestClient api, boolean includesRestricted) {
     }
 
     Response get(String path) {
-        Response response = api.get(path).await();
+        return requireSuccess(api.get(path).await());
+    }
+
+    private static Response requireSuccess(Response response) {
         if (!response.isSuccess()) {
             throw new ProblemException(response.problem());
         }

@@ -8,30 +8,43 @@ import health.countersign.domain.Digest;
 import health.countersign.domain.MerkleTree;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.store.content.AttachmentReference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The complete content of a change, in the form of the leaves of a Merkle tree. Each leaf is a field value with a
- * random salt. Anyone can hash the leaves and compare the result with the content hash in the change's header. No
- * Merkle path is needed, because all leaves are present.
+ * The content of a change, in the form of the leaves of a Merkle tree. Each leaf is a field value with a random salt,
+ * or only a hash if its entry is masked. Anyone can hash the leaves and compare the result with the content hash in the
+ * change's header.
  *
- * @param leaves seven leaves for each entry, in the order of {@link health.countersign.domain.DisclosableField}
+ * @param leaves seven leaves for each entry that is not masked, in the order of {@link
+ *     health.countersign.domain.DisclosableField}
+ * @param masked the hashes of the leaves of masked entries, by their positions among all leaves
  */
-public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
-    static final int MAX_LEAVES = 70_000;
+public record DisclosedContent(ChangeId change, List<Leaf> leaves, Map<Integer, Digest> masked) {
+    private static final int MAX_LEAVES = 70_000;
     private static final int SALT_BYTES = 32;
 
     public DisclosedContent {
         leaves = List.copyOf(leaves);
-        if (leaves.isEmpty() || leaves.size() > MAX_LEAVES || leaves.size() % Citation.LEAVES_PER_ENTRY != 0) {
+        masked = Map.copyOf(masked);
+        int count = leaves.size() + masked.size();
+        if (leaves.isEmpty() || count > MAX_LEAVES || count % Citation.LEAVES_PER_ENTRY != 0) {
             throw new IllegalArgumentException(
                     "the disclosed content of the change is malformed: it must have 1 to 10,000 entries,"
                             + " each with 7 fields (Merkle tree leaves)");
         }
+    }
+
+    /** Creates content without masked entries. */
+    public DisclosedContent(ChangeId change, List<Leaf> leaves) {
+        this(change, leaves, Map.of());
     }
 
     /** One leaf of the Merkle tree: a field value and the 32-byte random salt that is hashed with it. */
@@ -46,8 +59,7 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
             return MerkleTree.leaf(random.array(), value.array());
         }
 
-        static Leaf of(Object tree) {
-            List<?> pair = (List<?>) tree;
+        private static Leaf of(List<?> pair) {
             if (pair.size() != 2) {
                 throw new IllegalArgumentException(
                         "a Merkle tree leaf must be a list of two elements: a salt and a value");
@@ -61,7 +73,17 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
      * signed header.
      */
     public Digest commitment() {
-        return ContentCommitmentCalculator.of(leaves.stream().map(Leaf::hash).toList());
+        return ContentCommitmentCalculator.of(mapLeaves(Leaf::hash, hash -> hash));
+    }
+
+    private <T> List<T> mapLeaves(Function<Leaf, T> ofDisclosed, Function<Digest, T> ofMasked) {
+        Iterator<Leaf> disclosed = leaves.iterator();
+        List<T> all = new ArrayList<>();
+        for (int index = 0; index < leaves.size() + masked.size(); index++) {
+            Digest hash = masked.get(index);
+            all.add(hash == null ? ofDisclosed.apply(disclosed.next()) : ofMasked.apply(hash));
+        }
+        return all;
     }
 
     /** Returns the attachments that the FHIR resources in this change refer to. */
@@ -85,10 +107,8 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
         tree.put("change", change.hex());
         tree.put(
                 "leaves",
-                leaves.stream()
-                        .<Object>map(leaf ->
-                                List.of(leaf.random().base64(), leaf.value().base64()))
-                        .toList());
+                this.<Object>mapLeaves(
+                        leaf -> List.of(leaf.random().base64(), leaf.value().base64()), hash -> List.of(hash.hex())));
         return tree;
     }
 
@@ -99,6 +119,30 @@ public record DisclosedContent(ChangeId change, List<Leaf> leaves) {
     public static DisclosedContent of(Object tree) {
         return StrictObjectReader.read(
                 tree,
-                fields -> new DisclosedContent(fields.value("change", ChangeId::new), fields.list("leaves", Leaf::of)));
+                fields -> of(fields.value("change", ChangeId::new), fields.list("leaves", DisclosedContent::asList)));
+    }
+
+    /** Parses leaves as a pack or a proof lists them. */
+    static DisclosedContent of(ChangeId change, List<List<?>> all) {
+        List<Leaf> leaves = new ArrayList<>();
+        Map<Integer, Digest> masked = new HashMap<>();
+        for (int index = 0; index < all.size(); index++) {
+            List<?> leaf = all.get(index);
+            if (all.get(index - index % Citation.LEAVES_PER_ENTRY).size() != 1) {
+                leaves.add(Leaf.of(leaf));
+            } else if (leaf.size() == 1) {
+                masked.put(index, new Digest((String) leaf.get(0)));
+            } else {
+                throw new IllegalArgumentException("all leaves of a masked entry must be masked");
+            }
+        }
+        return new DisclosedContent(change, leaves, masked);
+    }
+
+    private static List<?> asList(Object leaf) {
+        if (leaf instanceof List<?> parts && parts.stream().allMatch(String.class::isInstance)) {
+            return parts;
+        }
+        throw new IllegalArgumentException("a Merkle tree leaf must be a list of strings");
     }
 }

@@ -67,13 +67,14 @@ final class PackCardVerifier {
     }
 
     private void verify(PackReader pack, byte[] json) {
-        Optional<ContentLine> read = PackFormat.parseCanonical(
-                json, PackFormat.CONTENT_LIMITS, pack.isExcerpt() ? ContentLine::ofExcerpt : ContentLine::of);
+        Optional<DisclosedContent> read = PackFormat.parseCanonical(
+                        json, PackFormat.CONTENT_LIMITS, DisclosedContent::of)
+                .filter(content -> content.masked().isEmpty() || pack.allowsMaskedEntries());
         if (read.isEmpty()) {
             addFlaw(Optional.empty(), "content-unreadable", "the line is not valid change content in canonical JSON");
             return;
         }
-        ChangeId change = read.get().disclosed().change();
+        ChangeId change = read.get().change();
         ChangeEvidence evidence = changes.get(change);
         if (evidence == null) {
             addFlaw(Optional.of(change), "content-unknown", "the card has no valid change with this id");
@@ -83,10 +84,10 @@ final class PackCardVerifier {
             addFlaw(Optional.of(change), "commitment", "the content does not match the change's commitment");
         } else {
             validContents++;
-            read.get().disclosed().attachments().forEach(attachment -> attachments.add(attachment.plain()));
+            read.get().attachments().forEach(attachment -> attachments.add(attachment.plain()));
             changes.put(change, evidence.withContent());
             if (!pack.bundles().isEmpty()) {
-                retained.put(change, read.get().disclosed());
+                retained.put(change, read.get());
             }
         }
     }

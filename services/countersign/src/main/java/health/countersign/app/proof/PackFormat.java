@@ -37,6 +37,9 @@ final class PackFormat {
     /** The format version of an excerpt, and of any pack that contains a FHIR Bundle. */
     static final long VERSION_WITH_BUNDLES = 4;
 
+    /** The format version of a pack with lanes in which some entries are masked, whichever files it contains. */
+    static final long VERSION_WITH_MASKS = 5;
+
     /** The file with an International Patient Summary. */
     static final String SUMMARY = "summary.json";
 
@@ -108,11 +111,12 @@ final class PackFormat {
 
     /**
      * Returns the JSON content of the pack's description file ({@link #DESCRIPTION}). The names of the pack's
-     * other files determine the format version.
+     * other files determine the format version, unless the pack has lanes and masked entries.
      */
-    static Map<String, Object> description(int lanes, NavigableSet<CardId> cards, Collection<String> files) {
+    static Map<String, Object> description(
+            int lanes, NavigableSet<CardId> cards, Collection<String> files, boolean hasMasks) {
         Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("v", version(files));
+        tree.put("v", hasMasks && !files.contains(CHANGES) ? VERSION_WITH_MASKS : version(files));
         tree.put("kind", KIND);
         tree.put("lanes", (long) lanes);
         tree.put("cards", List.<Object>copyOf(cards.stream().map(CardId::value).toList()));

@@ -34,6 +34,8 @@ public final class PackReader implements AutoCloseable {
 
     private final Map<String, NavigableSet<String>> attachments = new HashMap<>();
 
+    private boolean declaresMasks;
+
     private PackReader(ZipFile zip) {
         this.zip = zip;
     }
@@ -132,11 +134,21 @@ public final class PackReader implements AutoCloseable {
      * for byte, because a pack has only one valid encoding.
      */
     private void checkDescription() throws IOException {
-        byte[] expected = CanonicalJson.bytes(PackFormat.description(lanes(), cards, names));
-        if (!Arrays.equals(document(PackFormat.DESCRIPTION), expected)) {
+        byte[] description = document(PackFormat.DESCRIPTION);
+        declaresMasks = Arrays.equals(description, expectedDescription(true));
+        if (!declaresMasks && !Arrays.equals(description, expectedDescription(false))) {
             throw new MalformedPackException(
                     "pack.json does not match the files in the archive, or has an unsupported format version");
         }
+    }
+
+    private byte[] expectedDescription(boolean hasMasks) {
+        return CanonicalJson.bytes(PackFormat.description(lanes(), cards, names, hasMasks));
+    }
+
+    /** Returns whether the pack's format version allows masked entries. That of an excerpt always does. */
+    boolean allowsMaskedEntries() {
+        return declaresMasks;
     }
 
     /** Returns the number of lane files in the pack. */

@@ -45,6 +45,7 @@ public final class PackWriter implements AutoCloseable {
     private final List<OutputStream> proofs = new ArrayList<>();
     private final TreeMap<CardId, OutputStream> cards = new TreeMap<>();
     private final Set<String> attachments = new TreeSet<>();
+    private boolean hasMasks;
 
     /**
      * Starts a pack.
@@ -96,6 +97,7 @@ public final class PackWriter implements AutoCloseable {
 
     /** Appends the content of one change to a card. Call {@link #open} for the card first. */
     public void add(CardId card, DisclosedContent content) throws IOException {
+        hasMasks |= !content.masked().isEmpty();
         writeLine(cards.get(card), CanonicalJson.bytes(content.tree()));
     }
 
@@ -134,7 +136,8 @@ public final class PackWriter implements AutoCloseable {
         try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(temporary)))) {
             List<String> files = stagedFiles();
             entry(zip, PackFormat.DESCRIPTION)
-                    .write(CanonicalJson.bytes(PackFormat.description(lanes.size(), cards.navigableKeySet(), files)));
+                    .write(CanonicalJson.bytes(
+                            PackFormat.description(lanes.size(), cards.navigableKeySet(), files, hasMasks)));
             entry(zip, PackFormat.CONSORTIUM).write(consortium);
             for (String file : files) {
                 Files.copy(stagingPath(file), entry(zip, file));

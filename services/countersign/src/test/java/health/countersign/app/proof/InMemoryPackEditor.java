@@ -58,6 +58,10 @@ final class InMemoryPackEditor {
      * Regenerates {@code pack.json} so that it matches the edited files, as a forger would do to hide the tampering.
      */
     InMemoryPackEditor describe() {
+        return describe(false);
+    }
+
+    InMemoryPackEditor describe(boolean hasMasks) {
         TreeSet<CardId> cards = new TreeSet<>();
         int lanes = 0;
         for (String name : files.keySet()) {
@@ -67,7 +71,7 @@ final class InMemoryPackEditor {
             }
             lanes += PackFormat.LANE.matcher(name).matches() ? 1 : 0;
         }
-        return put("pack.json", CanonicalJson.bytes(PackFormat.description(lanes, cards, files.keySet())));
+        return put("pack.json", CanonicalJson.bytes(PackFormat.description(lanes, cards, files.keySet(), hasMasks)));
     }
 
     /** Edits the lines of a file. */

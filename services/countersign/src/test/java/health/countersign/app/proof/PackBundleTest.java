@@ -133,14 +133,17 @@ class PackBundleTest {
     }
 
     @Test
-    void onlyAnExcerptMayMaskEntries() throws Exception {
+    void onlyAnExcerptAndVersion5MayMaskEntries() throws Exception {
         String withoutB = summary().replace("," + entry("Medication/b", versioned(medication("b"), written)), "");
 
         assertThat(verify(ExitCode.OK, mask(excerpt(withoutB, written), 21, 28)))
                 .contains("excerpt: valid, 1 changes", "summary.json: valid, 3 signed entries", ExcerptVerdict.LIMITS);
         assertThat(verify(ExitCode.NO, mask(excerpt(summary(), written), 21, 28)))
                 .anyMatch(line -> line.contains("(Medication/b): entry-unsigned"));
+        assertThat(verify(ExitCode.OK, mask(pack(withoutB, written), 21, 28).describe(true)))
+                .contains("summary.json: valid, 3 signed entries");
         for (InMemoryPackEditor invalid : List.of(
+                mask(pack(withoutB, written), 0, 28).describe(true),
                 mask(pack(withoutB, written), 21, 28),
                 mask(excerpt(withoutB, written), 22, 28),
                 mask(excerpt(withoutB, written), 0, 28))) {

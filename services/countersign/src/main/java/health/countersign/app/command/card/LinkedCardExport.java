@@ -5,6 +5,7 @@ import health.countersign.app.proof.ContentFetcher.FetchedContents;
 import health.countersign.client.ProblemException;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Citation;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -82,6 +83,12 @@ record LinkedCardExport(
         if (contents.restricted() > 0) {
             console.line("  restricted changes exported without content: %,d. To include it, pass --restricted"
                     .formatted(contents.restricted()));
+        }
+        long masked = contents.contents().stream()
+                .mapToLong(content -> content.masked().size() / Citation.LEAVES_PER_ENTRY)
+                .sum();
+        if (masked > 0) {
+            console.line("  entries masked because they are withheld from this organization: %,d".formatted(masked));
         }
         contents.linked().forEach(other -> console.line("  linked with card " + other));
         contents.warnings().forEach(warning -> console.line("  warning: " + warning));

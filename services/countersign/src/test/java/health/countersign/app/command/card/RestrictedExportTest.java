@@ -28,6 +28,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -86,6 +87,23 @@ class RestrictedExportTest {
         service.overrides.put(path(restricted, "proof"), "{}");
 
         assertThatThrownBy(() -> export(false)).isInstanceOf(MalformedException.class);
+    }
+
+    @Test
+    void exportsTheOtherEntriesOfAChangeWithAMaskedEntry() throws IOException {
+        List<Object> leaves = new ArrayList<>(Collections.nCopies(7, List.of("0".repeat(64))));
+        leaves.addAll(Collections.nCopies(
+                7, List.of(Bytes.random(32).base64(), Bytes.random(1).base64())));
+        Citation ofFirst = citation(ordinary);
+        service.overrides.put(
+                path(ordinary, "citation"),
+                CanonicalJson.text(new Citation(ordinary.id(), 14, ofFirst.opened()).tree()));
+        service.overrides.put(
+                path(ordinary, "proof"),
+                CanonicalJson.text(Map.of("changes", List.of(Map.of("maskedLeaves", leaves)))));
+
+        assertThat(export(false)).containsExactly(ordinary.id(), onlyLabeled.id());
+        assertThat(output.toString()).contains("entries masked because they are withheld from this organization: 1");
     }
 
     private List<ChangeId> export(boolean includesRestricted) throws IOException {
