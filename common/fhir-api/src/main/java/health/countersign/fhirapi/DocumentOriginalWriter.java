@@ -1,6 +1,7 @@
 package health.countersign.fhirapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
@@ -36,19 +37,21 @@ record DocumentOriginalWriter(StoreExecutor store, Function<BundleRequest, Futur
                 .toList();
         Optional<String> obstacle = document.originalObstacle()
                 .or(() -> stored.contains(Optional.empty()) ? Optional.of(FhirDocument.INCOMPLETE) : Optional.empty());
-        Future<Optional<String>> omission = obstacle.isPresent()
-                ? Future.succeededFuture(obstacle)
+        Future<JsonNode> original = obstacle.isPresent()
+                ? Future.succeededFuture(MissingNode.getInstance())
                 : store.compute(() -> BundleRequest.read(
                                 request.sender(),
                                 document.originalBundle(stored.stream()
                                         .flatMap(Optional::stream)
                                         .toList())))
                         .compose(writer)
-                        .map(DocumentOriginalWriter::failure);
-        return omission.map(reason -> {
+                        .map(JsonNode.class::cast);
+        return original.map(response -> {
+            Optional<String> reason = obstacle.or(() -> failure(response));
             // Several entries can share one response, so the warnings go into a copy.
             ObjectNode first = responses.get(0).deepCopy();
             document.restrictionWarning().ifPresent(text -> warn(first, "document-restricted", text));
+            InheritedLabelWarningWriter.copy(response, first);
             reason.ifPresent(
                     text -> warn(first, "original-not-stored", "The original document is not stored. " + text));
             Map<Integer, ObjectNode> all = new HashMap<>(responses);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.BundlePlan;
 import health.countersign.fhirapi.plan.BundlePlanner;
 import health.countersign.fhirapi.plan.BundleRequest;
@@ -23,6 +24,7 @@ import health.countersign.fhirapi.write.FhirWriter;
 import health.countersign.fhirapi.write.ImportGapRecorder;
 import health.countersign.fhirapi.write.PlannedBundle;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.repeat.AttachmentTexts;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ApiResponse;
@@ -158,7 +160,7 @@ record FhirWriteApi(
                 store,
                 request -> execute(request, () -> {})
                         .onSuccess(written -> written.executor().releaseKeys())
-                        .map(written -> written.responses().get(0)));
+                        .map(written -> response(written, 0)));
         return originals
                 .write(result.bundle(), result.responses())
                 .map(responses -> new WriteResult(result.bundle(), result.plan(), result.executor(), responses));
@@ -214,17 +216,24 @@ record FhirWriteApi(
      */
     private Future<WriteResult> planAndWrite(BundleRequest bundle, int attempts, Runnable onPlanned) {
         return findExisting(bundle)
-                .compose(existing -> store.read(session -> {
-                    BundlePlanner planner =
-                            new BundlePlanner(session, bundle, writer.writableTypes(bundle), writer.directory(session));
-                    BundlePlan plan = decisions(existing).map(planner::plan).orElseGet(planner::plan);
-                    return new WriteResult(
-                            bundle,
-                            plan,
-                            new BundleExecutor(
-                                    new PlannedBundle(bundle, plan), writer, store, clock, existing.isPresent()),
-                            Map.of());
-                }))
+                .compose(existing -> AttachmentTexts.search(
+                        attachments.files(),
+                        texts -> store.read(session -> {
+                            BundlePlanner planner = new BundlePlanner(
+                                    session, bundle, writer.writableTypes(bundle), writer.directory(session), texts);
+                            BundlePlan plan =
+                                    decisions(existing).map(planner::plan).orElseGet(planner::plan);
+                            return new WriteResult(
+                                    bundle,
+                                    plan,
+                                    new BundleExecutor(
+                                            new PlannedBundle(bundle, plan),
+                                            writer,
+                                            store,
+                                            clock,
+                                            existing.isPresent()),
+                                    Map.of());
+                        })))
                 .andThen(planned -> onPlanned.run())
                 .compose(result -> result.executor()
                         .write()
@@ -311,17 +320,25 @@ record FhirWriteApi(
         return FhirResponseBuilder.of(200, bundle.build());
     }
 
-    private static ObjectNode response(WriteResult result, int index) {
-        return new WriteResponseFilter(result.bundle().sender().caller())
-                .apply(result.bundle().entries().get(index), result.responses().get(index));
+    private ObjectNode response(WriteResult result, int index) {
+        WriteResponseFilter filter =
+                new WriteResponseFilter(result.bundle().sender().caller());
+        Entry request = result.bundle().entries().get(index);
+        ObjectNode response = filter.apply(request, result.responses().get(index));
+        return InheritedLabelWarningWriter.appliesTo(result.plan(), index)
+                        && filter.mayRead(request.type())
+                        && writer.supports(ProtocolFeature.RESTRICTIONS)
+                ? InheritedLabelWarningWriter.add(result.plan(), index, response)
+                : response;
     }
 
     /** Converts the response entry of a single-resource request to an HTTP response. */
     private ApiResponse single(RoutingContext context, ObjectNode entry, boolean minimal, List<String> outages) {
         JsonNode response = entry.path("response");
         if (!response.path("status").asText().startsWith("202")) {
-            return DuplicatePatientWarningWriter.single(
-                    entry, minimal, FhirCallerAndParameterParser.prefers(context, "return=operationoutcome"));
+            boolean outcomeWanted = FhirCallerAndParameterParser.prefers(context, "return=operationoutcome");
+            return InheritedLabelWarningWriter.single(entry, minimal, outcomeWanted)
+                    .orElseGet(() -> DuplicatePatientWarningWriter.single(entry, minimal, outcomeWanted));
         }
         String location = response.path("location").asText();
         String change = location.substring(location.lastIndexOf('/') + 1);

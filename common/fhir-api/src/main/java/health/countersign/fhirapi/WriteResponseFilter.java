@@ -25,17 +25,33 @@ record WriteResponseFilter(Caller caller) {
         if (request.isRead() || !response.has(RESOURCE) || mayRead(request.type())) {
             return response;
         }
-        ObjectNode stored = (ObjectNode) FhirJsonCodec.read(FhirJsonCodec.bytes(response.get(RESOURCE)));
-        return isEcho(request, response, stored)
-                ? response
-                : response.deepCopy().set(RESOURCE, idAndVersion(stored));
+        ObjectNode stored = (ObjectNode) FhirJsonCodec.readExact(FhirJsonCodec.bytes(response.get(RESOURCE)));
+        return response.deepCopy()
+                .set(
+                        RESOURCE,
+                        isEcho(request, response, stored) ? withSentLabels(request, stored) : idAndVersion(stored));
+    }
+
+    /**
+     * Hides a label that the server has added, which would tell the caller that the patient has such a fact. Adding a
+     * label moves {@code meta}, so that element always comes last.
+     */
+    private static ObjectNode withSentLabels(Entry request, ObjectNode stored) {
+        ObjectNode meta = stored.withObject("/meta");
+        meta.remove("security");
+        FhirJsonCodec.read(request.body())
+                .path("meta")
+                .optional("security")
+                .ifPresent(sent -> meta.set("security", sent));
+        stored.remove("meta");
+        return stored.set("meta", meta);
     }
 
     /**
      * Returns whether the token's read access to a resource type is at least as broad as its write access. For example,
      * the result is false if the token can write Observations for all patients but read them for only one.
      */
-    private boolean mayRead(String type) {
+    boolean mayRead(String type) {
         FhirPermissionExtent read =
                 wider(caller.access(SmartScopeOperation.READ, type), caller.access(SmartScopeOperation.SEARCH, type));
         FhirPermissionExtent write = wider(

@@ -88,7 +88,8 @@ class FhirReaderTest {
     }
 
     private <T> T read(String organization, Set<String> scopes, Function<FhirReader, T> reading) {
-        Caller caller = new Caller(new OrganizationId(organization), scopes, "tester", Optional.of(patient(scopes)), Instant.now());
+        Caller caller = new Caller(
+                new OrganizationId(organization), scopes, "tester", Optional.of(patient(scopes)), Instant.now());
         return consortium
                 .member(organization)
                 .read(session ->

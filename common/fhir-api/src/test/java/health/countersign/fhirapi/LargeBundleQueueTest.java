@@ -65,7 +65,11 @@ class LargeBundleQueueTest {
     void anotherCallerNeverGetsTheResultOfARequest() {
         send("a", () -> true);
 
-        send(new Caller(CALLER.organization(), Set.of(), "other", Optional.empty(), Instant.now()), "a", 70_000, Cancellation.NEVER);
+        send(
+                new Caller(CALLER.organization(), Set.of(), "other", Optional.empty(), Instant.now()),
+                "a",
+                70_000,
+                Cancellation.NEVER);
 
         assertThat(started).hasSize(2);
     }

@@ -108,9 +108,13 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
         Set<String> scopes = Set.of("patient/Observation.rs?category=laboratory");
         String path = "Patient/p1/$everything";
 
-        assertThat(ids(new Caller(at, scopes, "app", Optional.of("p1"), Instant.now()), path)).containsExactly("lab");
+        assertThat(ids(new Caller(at, scopes, "app", Optional.of("p1"), Instant.now()), path))
+                .containsExactly("lab");
         assertFails(403, () -> fhir(new Caller(at, scopes, "app", Optional.of("p2"), Instant.now()), path));
-        assertFails(403, () -> fhir(new Caller(at, Set.of("patient/Consent.cu"), "app", Optional.of("p1"), Instant.now()), path));
+        assertFails(
+                403,
+                () -> fhir(
+                        new Caller(at, Set.of("patient/Consent.cu"), "app", Optional.of("p1"), Instant.now()), path));
         assertFails(403, () -> fhir(staff(A, LAB_SCOPE), path));
     }
 
@@ -290,10 +294,17 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
         assertThat(consent.path("effect").asText()).isEqualTo("enforced");
         assertThat(consent.path("excluded").toString()).isEqualTo("[\"hospital-b\"]");
         assertThat(fhir(caller, "Consent").bundle().toString()).contains("Enforced");
-        Caller patient = new Caller(new OrganizationId(B), Set.of("patient/*.read"), "p", Optional.of(patientId(B)), Instant.now());
+        Caller patient = new Caller(
+                new OrganizationId(B), Set.of("patient/*.read"), "p", Optional.of(patientId(B)), Instant.now());
         assertThat(total(patient, "Observation")).isEqualTo(2);
-        Caller clinician =
-                new Caller(patient.organization(), patient.scopes(), "dr", patient.patient(), Optional.empty(), true, Instant.now());
+        Caller clinician = new Caller(
+                patient.organization(),
+                patient.scopes(),
+                "dr",
+                patient.patient(),
+                Optional.empty(),
+                true,
+                Instant.now());
         assertThat(total(clinician, "Observation"))
                 .isEqualTo(total(caller, "Observation"))
                 .isLessThan(2);
@@ -400,7 +411,8 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                 subject,
                 Optional.empty(),
                 Optional.of(Set.of(patientId(organization), "sibling")),
-                false, Instant.now());
+                false,
+                Instant.now());
     }
 
     private String patientId(String organization) {

@@ -105,7 +105,8 @@ public class SignedReferencesTest {
     }
 
     private <T> T withReader(String organization, Function<FhirReader, T> query) {
-        Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty(), Instant.now());
+        Caller caller = new Caller(
+                new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty(), Instant.now());
         return consortium
                 .member(organization)
                 .read(session ->
@@ -115,7 +116,8 @@ public class SignedReferencesTest {
     private JsonNode rendered(String organization, String type, String id) {
         CurrentResourceVersion stored = read(organization, resources -> resources.onCard(child, Optional.of(type), id))
                 .orElseThrow();
-        return FhirJsonCodec.read(read(organization, resources -> new FhirResourceRenderer(resources, Instant.now()).render(stored))
+        return FhirJsonCodec.read(read(
+                        organization, resources -> new FhirResourceRenderer(resources, Instant.now()).render(stored))
                 .json()
                 .getBytes(UTF_8));
     }

@@ -58,7 +58,8 @@ record BilledVisitLookupApi(
                                 cancellation,
                                 () -> store.read(
                                         cancellation,
-                                        session -> new BillableVisitFinder(self, session, caller.requestTime()).find(card, requester, query)))
+                                        session -> new BillableVisitFinder(self, session, caller.requestTime())
+                                                .find(card, requester, query)))
                         : citations.visits(card, query, purpose, cancellation, caller.requestTime()))
                 .compose(visits -> ApiResponse.json(200, Buffer.buffer(CanonicalJson.bytes(BillableVisit.tree(visits))))
                         .send(context))
@@ -75,8 +76,7 @@ record BilledVisitLookupApi(
             throw Problems.notFound();
         }
         if (!requester.equals(self.id())
-                && new PeerDisclosurePolicy(self, session, caller.requestTime())
-                        .isRestrictedFor(card, requester)) {
+                && new PeerDisclosurePolicy(self, session, caller.requestTime()).isRestrictedFor(card, requester)) {
             throw PeerDisclosurePolicy.restricted();
         }
         if (!self.document().reads(requester, Section.MEDICAL)

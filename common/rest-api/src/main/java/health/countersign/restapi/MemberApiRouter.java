@@ -71,7 +71,8 @@ public record MemberApiRouter(
         InstantSource clock = context.clock();
         ProposalStatusRenderer reports = context.reports();
         AccessAuditor auditor = context.auditor();
-        new SubmitApi(self, store, pipeline, new IdempotencyKeyHandler(store, clock), auditor).mount(router);
+        new SubmitApi(self, store, pipeline, new IdempotencyKeyHandler(store, clock), auditor, context.files())
+                .mount(router);
         new WithdrawalApi(self, store, pipeline.submitter(), waiters, clock, auditor).mount(router);
         CardJsonRenderer cards = new CardJsonRenderer(self, reports);
         CardResponseWriter responses = new CardResponseWriter(store, context.files());

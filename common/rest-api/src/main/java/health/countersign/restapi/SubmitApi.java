@@ -5,6 +5,7 @@ import health.countersign.domain.MalformedException;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.SubmissionComponents;
+import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.identity.LocalMember;
@@ -42,7 +43,8 @@ record SubmitApi(
         StoreExecutor store,
         SubmissionComponents pipeline,
         IdempotencyKeyHandler idempotency,
-        AccessAuditor auditor) {
+        AccessAuditor auditor,
+        AttachmentFileService files) {
 
     void mount(Router router) {
         router.post("/v1/cards").handler(this::open);
@@ -90,9 +92,10 @@ record SubmitApi(
                 .compose(request -> pipeline.citations()
                         .forRequest(purpose, Cancellation.of(context), Cancellation.NEVER, caller.requestTime())
                         .complete(request.submission())
+                        .compose(new InheritedLabelApplier(store, files, caller)::apply)
                         .compose(completed -> new DuplicateCardWarningDecorator(store, caller)
                                 .around(
-                                        completed,
+                                        completed.submission(),
                                         () -> sign(
                                                 request,
                                                 completed,
@@ -114,11 +117,12 @@ record SubmitApi(
      */
     private Future<ApiResponse> sign(
             ChangeRequest request,
-            Submission submission,
+            InheritedLabelApplier.LabeledSubmission labeled,
             ErasedDataCheckMode registration,
             IdempotencyKeyHandler.ResponseRecorder responseRecorder,
             WriteAuditor writes,
             RequestSpan span) {
+        Submission submission = labeled.submission();
         AtomicReference<SubmissionResult> signed = new AtomicReference<>();
         return pipeline.submitter()
                 .submit(submission, registration, (session, outboxRecord) -> {
@@ -131,14 +135,16 @@ record SubmitApi(
                             .forEach(linked ->
                                     writes.recordChange(session, linked.card(), AuditAction.HANDOVER, linked.change()));
                     responseRecorder.store(
-                            session, outboxRecord.change(), signed.get().response());
+                            session,
+                            outboxRecord.change(),
+                            labeled.addWarning(signed.get().response()));
                 })
                 .onSuccess(outboxRecord -> {
                     span.linkChange(outboxRecord.change());
                     signed.get().linked().forEach(linked -> span.linkChange(linked.change()));
                     signed.get().linked().forEach(pipeline.submitter()::send);
                 })
-                .map(outboxRecord -> signed.get().response());
+                .map(outboxRecord -> labeled.addWarning(signed.get().response()));
     }
 
     /** A submission, with a flag that enables automatic resubmission until the change is approved or rejected. */

@@ -147,7 +147,9 @@ Submitted:
           card: {$ref: "#/components/schemas/CardId"}
           change: {$ref: "#/components/schemas/ChangeId"}
     warnings:
-      description: The reasons why the person may have cards that this change does not cover.
+      description: >-
+        The reasons why the person may have cards that this change does not cover. The code `label-inherited` means that
+        the change is restricted, because it repeats a restricted fact.
       type: array
       items:
         type: object

@@ -36,7 +36,8 @@ public record AuditEventAccessPolicy(Caller caller, boolean forPatient) {
                                 caller.subject(),
                                 caller.patient(),
                                 caller.guardianOf(),
-                                caller.practitioner(), caller.requestTime())
+                                caller.practitioner(),
+                                caller.requestTime())
                         .access(permission, AuditEventRenderer.TYPE);
         if (level == FhirPermissionExtent.NONE) {
             throw Problems.forbidden(

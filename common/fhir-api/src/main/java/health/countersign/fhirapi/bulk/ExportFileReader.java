@@ -112,7 +112,8 @@ final class ExportFileReader {
             lastEntry = "";
         }
         SqlSession session = selection.access().session();
-        FhirResourceRenderer renderer = new FhirResourceRenderer(new ResourceRepository(session), selection.access().now());
+        FhirResourceRenderer renderer = new FhirResourceRenderer(
+                new ResourceRepository(session), selection.access().now());
         for (CurrentResourceVersion resource : new CardResourceScanner(session)
                 .changedSince(card.card(), card.since(), type, lastEntry, MAX_RESOURCES - examined)) {
             examined++;

@@ -1,6 +1,7 @@
 package health.countersign.fhirapi.plan;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.Confidentiality;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,10 +16,12 @@ import java.util.Set;
  * @param disclosedCards the cards whose existing data the response reveals to the caller
  * @param newProviders the indexes of the entries that add a provider to the directory. Just before the write, the
  *     server checks that no concurrent request has added that provider.
+ * @param inheritedLabels the level of each entry that is restricted because it repeats a restricted fact, by index
  */
 public record BundlePlan(
         List<EntryDecision> decisions,
         Map<Integer, RequestedResourceWrite> writes,
         Map<Integer, ConditionalWriteQuery> conditions,
         Set<CardId> disclosedCards,
-        Set<Integer> newProviders) {}
+        Set<Integer> newProviders,
+        Map<Integer, Confidentiality> inheritedLabels) {}

@@ -1,10 +1,17 @@
 package health.countersign.fhirapi.plan;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.member.repeat.AttachmentTexts;
+import health.countersign.member.repeat.LabelInheritance;
+import health.countersign.member.repeat.ProposedEntry;
+import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -21,6 +28,12 @@ public final class BundlePlanner {
     private final BundlePlanningWorkspace plans;
     private final EntryIdentityResolver identification;
     private final EntryWriteDecider decisions;
+    private final LabelInheritance inheritance;
+
+    /** Creates a planner that searches only inline attachments for restricted facts. */
+    public BundlePlanner(SqlSession session, BundleRequest bundle, WritableTypes writable, Optional<CardId> directory) {
+        this(session, bundle, writable, directory, new AttachmentTexts());
+    }
 
     /**
      * Creates a planner for one Bundle.
@@ -28,9 +41,15 @@ public final class BundlePlanner {
      * @param writable tests whether this organization may write a resource type to a patient's card
      * @param directory this organization's provider directory; empty if it cannot write one
      */
-    public BundlePlanner(SqlSession session, BundleRequest bundle, WritableTypes writable, Optional<CardId> directory) {
+    public BundlePlanner(
+            SqlSession session,
+            BundleRequest bundle,
+            WritableTypes writable,
+            Optional<CardId> directory,
+            AttachmentTexts texts) {
         this.resources = new ResourceRepository(session);
         this.sender = bundle.sender();
+        this.inheritance = new LabelInheritance(session, sender.caller(), texts);
         this.plans = new BundlePlanningWorkspace(resources, bundle, new DirectoryEntrySelector(bundle, directory));
         this.versions = new SourceVersionComparator(resources, plans);
         this.matcher = new StoredResourceMatcher(session, sender.caller().organization(), writable::includes, versions);
@@ -79,14 +98,34 @@ public final class BundlePlanner {
     }
 
     private BundlePlan buildPlan() {
+        Map<Integer, RequestedResourceWrite> writes = decisions.writes();
+        Map<Integer, Confidentiality> inherited = inheritLabels(writes);
         return new BundlePlan(
                 plans.all().stream().map(EntryPlanState::finalDecision).toList(),
-                decisions.writes(),
+                writes,
                 identification.unmatchedConditions(),
                 plans.disclosedCards(),
                 plans.all().stream()
                         .filter(entryPlan -> entryPlan.addsProvider)
                         .map(entryPlan -> entryPlan.index)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                inherited);
+    }
+
+    /** Labels the writes that repeat a restricted fact, and returns their levels. */
+    private Map<Integer, Confidentiality> inheritLabels(Map<Integer, RequestedResourceWrite> writes) {
+        Map<Integer, ProposedEntry> proposed = new HashMap<>();
+        writes.forEach((index, write) -> proposed.put(
+                index,
+                new ProposedEntry(write.card(), write.resource(), write.base().isPresent())));
+        Map<Integer, Confidentiality> inherited = inheritance.find(proposed);
+        inherited.forEach((index, level) -> {
+            RequestedResourceWrite write = writes.get(index);
+            Content.Entry entry = LabelInheritance.label(write.entry(), level);
+            writes.put(
+                    index,
+                    new RequestedResourceWrite(write.card(), write.opens(), entry, entry.resource(), write.base()));
+        });
+        return inherited;
     }
 }

@@ -47,7 +47,8 @@ final class EntryIdentityResolver {
             StoredResourceMatcher matcher) {
         this.plans = plans;
         this.resources = new ResourceRepository(session);
-        this.renderer = new FhirResourceRenderer(resources, bundle.sender().caller().requestTime());
+        this.renderer =
+                new FhirResourceRenderer(resources, bundle.sender().caller().requestTime());
         this.reader = reader;
         this.matcher = matcher;
         this.people = new PatientCardFinder(session, bundle.sender().caller().organization());

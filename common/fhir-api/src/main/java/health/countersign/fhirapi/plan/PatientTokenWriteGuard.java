@@ -142,7 +142,9 @@ final class PatientTokenWriteGuard {
      * returns. Both are needed because a client may send back either one.
      */
     private Stream<JsonNode> representations(CurrentResourceVersion resource) {
-        String rendered = new FhirResourceRenderer(resources, sender.caller().requestTime()).render(resource).json();
+        String rendered = new FhirResourceRenderer(resources, sender.caller().requestTime())
+                .render(resource)
+                .json();
         return Stream.of(resources.tree(resource), FhirJsonCodec.read(rendered.getBytes(StandardCharsets.UTF_8)));
     }
 

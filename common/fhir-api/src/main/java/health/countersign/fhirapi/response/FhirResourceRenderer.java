@@ -140,7 +140,8 @@ public final class FhirResourceRenderer {
                                     resource.card(),
                                     content.change(),
                                     tree,
-                                    resources.latestAmendment(), now)
+                                    resources.latestAmendment(),
+                                    now)
                             .enforced();
             addTag(
                     serverMeta,

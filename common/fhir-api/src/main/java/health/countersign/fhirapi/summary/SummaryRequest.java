@@ -85,6 +85,8 @@ public record SummaryRequest(
     /** Assembles the summary from the current state of the patient's cards. */
     public FhirReader.Page run(FhirReader reader) {
         MedicalRecordReader record = patient.apply(reader);
-        return new SummaryBundleBuilder(record, includesRestricted, record.access().now()).build();
+        return new SummaryBundleBuilder(
+                        record, includesRestricted, record.access().now())
+                .build();
     }
 }

@@ -56,7 +56,8 @@ final class SummarySectionSelector {
         this.record = record;
         this.isAllowed = isAllowed;
         this.context = context;
-        this.renderer = new FhirResourceRenderer(record.resources(), record.access().now());
+        this.renderer =
+                new FhirResourceRenderer(record.resources(), record.access().now());
         this.reconciler = new Reconciler<>(this::entriesOf, isOnePerson, context.zone());
         this.latestResults = reconciler.results().stream()
                 .flatMap(series -> series.latest().stream())

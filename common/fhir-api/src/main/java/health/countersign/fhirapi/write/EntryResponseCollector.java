@@ -96,7 +96,10 @@ final class EntryResponseCollector {
      */
     Future<Void> recordExisting(int index, CurrentResourceVersion resource) {
         bundle.plan().disclosedCards().add(resource.card());
-        return store.read(session -> new FhirResourceRenderer(new ResourceRepository(session), bundle.sender().caller().requestTime()).render(resource))
+        return store.read(session -> new FhirResourceRenderer(
+                                new ResourceRepository(session),
+                                bundle.sender().caller().requestTime())
+                        .render(resource))
                 .map(rendered -> results.put(index, responses.existing(rendered, isSingle())))
                 .mapEmpty();
     }
@@ -118,7 +121,8 @@ final class EntryResponseCollector {
     private Stream<WrittenVersion> writtenBy(SqlSession session, ChangeId change) {
         boolean omitContent = bundle.sender().minimal() && !isSingle();
         ResourceRepository resources = new ResourceRepository(session);
-        FhirResourceRenderer renderer = new FhirResourceRenderer(resources, bundle.sender().caller().requestTime());
+        FhirResourceRenderer renderer =
+                new FhirResourceRenderer(resources, bundle.sender().caller().requestTime());
         return new WrittenEntryFinder(session)
                 .of(change).stream()
                         .map(written -> omitContent

@@ -95,7 +95,7 @@ public final class FhirWriter {
     }
 
     /** Returns whether the consortium has enabled a protocol feature. */
-    boolean supports(ProtocolFeature feature) {
+    public boolean supports(ProtocolFeature feature) {
         return self.epoch().allows(feature);
     }
 
@@ -113,7 +113,11 @@ public final class FhirWriter {
      */
     ClaimCitationCollector.Completer citationsFor(Sender sender, Deadlines deadlines) {
         long due = Math.max(deadlines.until(), deadlines.referenceDeadline());
-        return citations.forRequest(sender.purpose(), sender.cancellation(), () -> clock.millis() > due, sender.caller().requestTime());
+        return citations.forRequest(
+                sender.purpose(),
+                sender.cancellation(),
+                () -> clock.millis() > due,
+                sender.caller().requestTime());
     }
 
     /**

@@ -6,8 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
 import health.countersign.fhirapi.plan.BundleRequest.Kind;
+import health.countersign.fhirapi.write.RefusedEntryCardFinder.LocatedGap;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.importgap.ImportGapFactory;
+import health.countersign.member.repeat.AttachmentTexts;
+import health.countersign.member.repeat.LabelInheritance;
+import health.countersign.member.repeat.ProposedEntry;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
@@ -20,6 +24,7 @@ import health.countersign.store.entry.ResourceRepository;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,14 +114,26 @@ public record ImportGapRecorder(PlannedBundle bundle, Map<Integer, ObjectNode> r
                 .forEach(index -> cards.addPatient(
                         bundle.entry(index),
                         responses.get(index).at("/response/location").asText()));
+        Map<LocatedGap, ProposedEntry> located = new LinkedHashMap<>();
         for (int index : refused) {
             JsonNode resource = resource(index);
             ImportGapFactory.ofResource(resource, bundle.entry(index).fullUrl())
                     .flatMap(gap -> cards.locate(gap, resource, plannedCard(index)))
                     .filter(found -> access.allows(resource.path("resourceType").asText(), found.card()))
-                    .ifPresent(found -> opened.computeIfAbsent(found.card(), key -> new ArrayList<>())
-                            .add(found.gap()));
+                    .ifPresent(found -> located.put(found, new ProposedEntry(found.card(), resource, false)));
         }
+        // Guardians see the title of a gap, so an entry that repeats a restricted fact gets none.
+        Set<LocatedGap> restricted = new LabelInheritance(
+                        session, bundle.sender().caller(), new AttachmentTexts())
+                .find(located)
+                .keySet();
+        located.keySet()
+                .forEach(found -> opened.computeIfAbsent(found.card(), key -> new ArrayList<>())
+                        .add(
+                                restricted.contains(found)
+                                        ? new ImportGap(
+                                                found.gap().id(), found.gap().origin(), "", "", true)
+                                        : found.gap()));
         return opened;
     }
 

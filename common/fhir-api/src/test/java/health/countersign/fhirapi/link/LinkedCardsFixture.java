@@ -145,7 +145,12 @@ abstract class LinkedCardsFixture extends InMemoryConsortiumTestBase {
 
     View patientView(CardId card) {
         return view(
-                new Caller(new OrganizationId(A), Set.of("patient/*.read"), "self", Optional.of(patientId(card)), Instant.now()),
+                new Caller(
+                        new OrganizationId(A),
+                        Set.of("patient/*.read"),
+                        "self",
+                        Optional.of(patientId(card)),
+                        Instant.now()),
                 card);
     }
 

@@ -50,7 +50,8 @@ class SearchWarningFinderTest extends InMemoryConsortiumTestBase {
 
     private <T> T read(String organization, boolean behind, Function<FhirReader, T> reading) {
         MemberNode node = consortium.member(organization);
-        Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty(), Instant.now());
+        Caller caller = new Caller(
+                new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty(), Instant.now());
         OrganizationDataVisibility visibility = OrganizationDataVisibility.of(node.self(), behind);
         return node.read(session -> reading.apply(
                 FhirReadAndSearchApi.reader(session, caller, SmartScopeOperation.SEARCH, visibility, BASE)));

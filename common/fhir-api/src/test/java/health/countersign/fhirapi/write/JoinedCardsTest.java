@@ -87,7 +87,8 @@ class JoinedCardsTest extends InMemoryConsortiumTestBase {
     }
 
     private int countObservations(String organization, CardId card) {
-        Caller caller = new Caller(new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty(), Instant.now());
+        Caller caller = new Caller(
+                new OrganizationId(organization), Set.of("cards:read"), "tester", Optional.empty(), Instant.now());
         return read(organization, session -> {
             FhirReader reader =
                     FhirReadAndSearchApi.reader(session, caller, SmartScopeOperation.SEARCH, "https://here/fhir");

@@ -15,6 +15,7 @@ import static health.countersign.fhir.reading.Texts.concat;
 import static health.countersign.fhir.reading.Texts.distinct;
 import static health.countersign.fhir.reading.Texts.firstOf;
 import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
 import static health.countersign.fhir.reading.Texts.texts;
 import static health.countersign.fhir.reading.Texts.when;
 
@@ -134,6 +135,35 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
                 : new FactIdentity(distinct(texts(codings, FactIdentity::codeOf)), distinct(names), qualifier);
     }
 
+    /**
+     * Reads a concept for the question whether it repeats a confidential fact. A wrong merge would hide a fact from a
+     * clinician, but here a missed match discloses one. So local codes, ICD categories and all displays count too.
+     */
+    static FactIdentity widely(JsonNode concept, boolean isMedication) {
+        List<JsonNode> codings = realCodings(concept).stream()
+                .filter(coding -> !GENERIC_CODES.contains(codeOf(coding)) && !TestIdentity.isGeneric(coding))
+                .toList();
+        List<String> codes = texts(
+                concat(specificCodings(concept), codings),
+                coding -> when(has(coding, "system") && has(coding, "code"), codeOf(coding)));
+        List<String> names =
+                concat(List.of(text(concept, "text")), texts(codings, coding -> text(coding, "display"))).stream()
+                        .map(FactIdentity::normalize)
+                        .filter(name -> isMeaningful(concept, name))
+                        .flatMap(name -> isMedication ? Stream.of(drugName(name), name) : Stream.of(name))
+                        .toList();
+        // A code without a system is the only name that some senders give.
+        List<String> bare = names.isEmpty() && codes.isEmpty()
+                ? texts(codings, coding -> prefixed("|", text(coding, "code")))
+                : List.of();
+        return new FactIdentity(distinct(concat(codes, bare)), distinct(names), "");
+    }
+
+    /** Returns whether a code, given as {@code system|code}, means the same to every organization. */
+    static boolean isPublic(String code) {
+        return code.startsWith(Codings.LOINC) || PUBLIC_SYSTEM.matcher(code).find();
+    }
+
     /** Returns the main name, or an empty string if there is none. */
     public String name() {
         return firstOf(names);
@@ -153,7 +183,7 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
         return join(" ", SEPARATORS.splitAsStream(bare).toList());
     }
 
-    private static JsonNode conceptOf(JsonNode resource, ReadingContext context) {
+    static JsonNode conceptOf(JsonNode resource, ReadingContext context) {
         if (text(resource, "resourceType").equals("AllergyIntolerance")) {
             return allergen(resource);
         }

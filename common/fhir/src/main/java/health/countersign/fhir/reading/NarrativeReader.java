@@ -50,13 +50,14 @@ final class NarrativeReader {
                 narrative.length() > MAX_LENGTH ? narrative.substring(0, MAX_LENGTH) + "…" : narrative);
     }
 
-    private static String plainText(String xhtml) {
+    static String plainText(String xhtml) {
         String encoded =
                 xhtml.replaceAll("</?(a|b|i|em|strong|span)\\b[^<>]*>", "").replaceAll("<[^<>]*>", " ");
-        return ENTITY.matcher(encoded)
-                .replaceAll(entity -> Matcher.quoteReplacement(decode(entity.group(1))))
-                .replaceAll("[ \\t\\r\\n]+", " ")
-                .strip();
+        return decodeEntities(encoded).replaceAll("[ \\t\\r\\n]+", " ").strip();
+    }
+
+    static String decodeEntities(String xml) {
+        return ENTITY.matcher(xml).replaceAll(entity -> Matcher.quoteReplacement(decode(entity.group(1))));
     }
 
     private static String decode(String name) {

@@ -81,6 +81,10 @@ public final class TestIdentity {
         return String.join("\n", test, name, join(",", focus), formatConcept(observation.path("bodySite")));
     }
 
+    static boolean isGeneric(JsonNode coding) {
+        return GENERIC_CODES.contains(text(coding, "code"));
+    }
+
     /** Returns the specimen of a result. A specimen that cannot be read is different from all others. */
     public static Specimen specimenOf(JsonNode observation, ReadingContext context) {
         JsonNode reference = observation.path("specimen");

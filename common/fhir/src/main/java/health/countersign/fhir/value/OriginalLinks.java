@@ -15,6 +15,9 @@ public final class OriginalLinks {
     /** The code system of the kinds of originals. */
     public static final String KINDS = "https://countersign.health/originals";
 
+    /** The prefix of the identifier systems that a gateway uses for C-CDA documents. */
+    public static final String CDA_NAMESPACE = "https://countersign.health/cda/";
+
     private OriginalLinks() {}
 
     /** Returns the CodeableConcept that marks a resource as an original of the given kind. */
@@ -29,6 +32,14 @@ public final class OriginalLinks {
         ObjectNode extension = JsonNodeFactory.instance.objectNode().put("url", url);
         extension.putObject("valueReference").put("reference", reference);
         return extension;
+    }
+
+    /** Returns whether a resource holds the received bytes of a message, a C-CDA document or a FHIR document. */
+    public static boolean isOriginal(JsonNode resource) {
+        return isMessage(resource)
+                || (resource.path("resourceType").asText().equals("DocumentReference")
+                        && (resource.at("/category/0/coding/0/system").asText().equals(KINDS)
+                                || resource.at("/identifier/0/system").asText().startsWith(CDA_NAMESPACE)));
     }
 
     /** Returns whether a resource holds a raw message. Lists for clinicians omit such resources. */

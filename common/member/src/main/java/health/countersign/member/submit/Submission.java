@@ -106,6 +106,13 @@ public record Submission(
                         || reference.type().equals(citation.value(entry, DisclosableField.TYPE)));
     }
 
+    /** Returns a copy of this submission with other entries. */
+    public Submission withEntries(List<Content.Entry> other) {
+        List<JsonNode> parsed = other.stream().map(Content.Entry::resource).toList();
+        return new Submission(
+                card, opens, section, reason, other, parsed, facts, citations, bases, requires, deadline, handover);
+    }
+
     /** Returns a copy of this submission with additional citations (proofs that referenced entries were committed). */
     public Submission withCitations(List<Citation> more) {
         List<Citation> all = Stream.concat(citations.stream(), more.stream()).toList();

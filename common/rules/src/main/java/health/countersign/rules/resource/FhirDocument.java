@@ -51,7 +51,8 @@ public record FhirDocument(JsonNode bundle, Bytes content, String contentType) {
     /** Returns a sentence about the limits of the document's restriction, or empty if it is not restricted. */
     public Optional<String> restrictionWarning() {
         return restriction()
-                .map(code -> "The document is marked " + code + ", so its resources get that label."
+                .map(code -> "The document is marked " + code + ", so its resources get that label"
+                        + " and are withheld from the other organizations."
                         + " Patients, relatives, providers and Consents cannot be restricted, and stay shared.");
     }
 

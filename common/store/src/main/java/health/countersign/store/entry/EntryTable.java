@@ -203,6 +203,23 @@ public record EntryTable(SqlSession session) {
         return session.list(CURRENT + " AND c.type = ?", EntryTable::row, card.value(), type);
     }
 
+    /** Returns the restricted medical entries of a card that are either committed and current, or undecided. */
+    public List<EntryVersion> restricted(CardId card) {
+        List<EntryVersion> found = new ArrayList<>(session.list(
+                SELECT + " WHERE p.change_id IN (SELECT change_id FROM restricted_entries WHERE card = ?"
+                        + " AND section = 'medical') AND EXISTS (SELECT 1 FROM current_entries c WHERE c.card = e.card"
+                        + " AND c.type = e.type AND c.id = e.id AND c.ord = e.ord)",
+                EntryTable::row,
+                card.value()));
+        found.addAll(session.list(
+                SELECT + " WHERE e.ord IN (SELECT t.ord FROM pending_touches t WHERE t.card = ? AND EXISTS"
+                        + " (SELECT 1 FROM restricted_keys k WHERE k.change_id = t.change_id))"
+                        + " AND p.section = 'medical' AND p.state IN ('submitted', 'pending', 'endorsed')",
+                EntryTable::row,
+                card.value()));
+        return found;
+    }
+
     /** The id of an entry, and the position of one of its versions in a change. */
     public record VersionLocation(String id, ChangeId change, int position) {}
 

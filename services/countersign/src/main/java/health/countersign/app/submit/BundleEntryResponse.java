@@ -2,6 +2,7 @@ package health.countersign.app.submit;
 
 import health.countersign.app.submit.EntryResult.State;
 import health.countersign.member.link.DuplicatePatientWarningPolicy;
+import health.countersign.member.repeat.LabelInheritance;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
@@ -17,6 +18,8 @@ record BundleEntryResponse(JsonObject entry) {
     private static final Pattern LOCATION = Pattern.compile("(?:.*/)?([A-Z][A-Za-z]*/[^/]+)/_history/([^/]+)");
     private static final String PROPOSAL = "/v1/proposals/";
     private static final Set<String> LEFT_OUT_CODES = Set.of("patient-unknown", "patient-refused", "type-unsupported");
+
+    private static final Set<String> LABEL_CODES = Set.of(LabelInheritance.CODE, LabelInheritance.ORIGINAL_CODE);
 
     private JsonObject response() {
         return entry.getJsonObject("response", new JsonObject());
@@ -65,6 +68,13 @@ record BundleEntryResponse(JsonObject entry) {
     /** Returns whether the service warned that a new Patient may already have another card. */
     boolean isPossibleDuplicate() {
         return codes().contains(DuplicatePatientWarningPolicy.CODE);
+    }
+
+    /** Returns the warning that the entry has inherited a label, or is a restricted original. */
+    Optional<String> labelWarning() {
+        return issues().filter(issue -> LABEL_CODES.contains(code(issue)))
+                .map(BundleEntryResponse::message)
+                .findFirst();
     }
 
     private Set<String> codes() {

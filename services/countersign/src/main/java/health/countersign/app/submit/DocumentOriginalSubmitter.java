@@ -85,7 +85,8 @@ record DocumentOriginalSubmitter(
         BundleEntryResponse entry =
                 new BundleEntryResponse(response.json().getJsonArray("entry").getJsonObject(0));
         return entry.name()
-                .map(name -> "the original is " + name + ".")
+                .map(name -> "the original is " + name + "."
+                        + entry.labelWarning().map(text -> " " + text).orElse(""))
                 .orElseGet(() -> NOT_STORED
                         + (entry.isPending() ? "It is not decided yet. Run the command again." : entry.reason()));
     }

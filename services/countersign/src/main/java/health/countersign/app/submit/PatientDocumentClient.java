@@ -118,7 +118,8 @@ public record PatientDocumentClient(RestClient service, Retry retry, String writ
 
     private static Outcome outcome(BundleEntryResponse entry) {
         String detail = entry.change().isEmpty() ? entry.reason() : "change " + entry.change();
-        return new Outcome(entry.state(), entry.name().orElse(detail));
+        String warning = entry.labelWarning().map(text -> ". " + text).orElse("");
+        return new Outcome(entry.state(), entry.name().orElse(detail) + warning);
     }
 
     private static BundleEntryResponse entry(Response response) {

@@ -3,6 +3,7 @@ package health.countersign.app.submit;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.spill.MappedHashTable;
 import health.countersign.app.submit.EntryResult.State;
+import health.countersign.member.repeat.LabelInheritance;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -44,7 +45,9 @@ public record SubmissionSummary(ImportInput input, ImportReport report) {
             }
         });
         printCounts(lines);
-        reasons.get(State.COMMITTED).print(rows("new id", lines));
+        reasons.get(State.COMMITTED)
+                .print(row -> rows(row.contains(LabelInheritance.CODE) ? "restricted" : "new id", lines)
+                        .accept(row));
         reasons.get(State.UNDECIDED).print(rows("delayed by", lines));
         reasons.get(State.REFUSED).print(rows("refused", lines));
         reasons.get(State.LEFT_OUT).print(rows("not sent", lines));

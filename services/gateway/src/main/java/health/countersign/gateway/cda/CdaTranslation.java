@@ -58,11 +58,8 @@ record CdaTranslation(
         EntryUpdates updates = new EntryUpdates(
                 EntryUpdates.sender(organization, header.custodian()), patient, document, types.documentTime());
         Optional<ResourceUpdate> visit = visit(root, types, body).map(updates::of);
-        new ConfidentialityReader(types)
-                .highest(Stream.concat(
-                        Stream.of(root, root.first("component/structuredBody"), root.first("component/nonXMLBody")),
-                        body.sections().stream()))
-                .ifPresent(document::label);
+        ConfidentialityReader labels = new ConfidentialityReader(types);
+        labels.ofOriginal(root, body.sections()).ifPresent(document::label);
         List<List<ResourceUpdate>> groups = body.updates(updates);
         Stream.of(patient.create(), content, visit.map(ResourceUpdate::create).orElseGet(() -> object()))
                 .forEach(resource -> unmapped.addResource(root, "the header and the sections", resource));
@@ -79,7 +76,8 @@ record CdaTranslation(
                 body.mapped(),
                 body.leftOut(),
                 warnings,
-                body.attention(),
+                Stream.concat(labels.warning(root).stream(), body.attention().stream())
+                        .toList(),
                 body.narrativeTypes(),
                 custodians);
     }

@@ -1,7 +1,9 @@
 package health.countersign.gateway.cda;
 
 import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.gateway.journal.MessageWarning;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +19,25 @@ record ConfidentialityReader(CdaTypeMapper types) {
         return highest(Stream.concat(Stream.of(element), element.ancestors()));
     }
 
+    /** Returns the highest label of a document and its sections. */
+    Optional<String> ofOriginal(CdaElement root, List<CdaElement> sections) {
+        return highest(Stream.concat(wholeDocument(root), sections.stream()));
+    }
+
+    /** Returns the warning for a document that is restricted as a whole, including its allergies and medications. */
+    Optional<MessageWarning> warning(CdaElement root) {
+        return highest(wholeDocument(root))
+                .map(code -> MessageWarning.attention("The whole document is marked " + code + ", so its original and"
+                        + " all of its entries are restricted and withheld from the other organizations. This includes"
+                        + " any allergies and medications. Only the Patient is shared."));
+    }
+
+    private static Stream<CdaElement> wholeDocument(CdaElement root) {
+        return Stream.of(root, root.first("component/structuredBody"), root.first("component/nonXMLBody"));
+    }
+
     /** Returns the highest label of the elements. An unknown code counts as restricted. */
-    Optional<String> highest(Stream<CdaElement> elements) {
+    private Optional<String> highest(Stream<CdaElement> elements) {
         return elements.flatMap(element -> element.all("confidentialityCode"))
                 .flatMap(code -> label(code).stream())
                 .max(Comparator.comparing(ConfidentialityCodes.VERY_RESTRICTED::equals));

@@ -4,6 +4,7 @@ import static health.countersign.gateway.cda.EntryUpdates.path;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.journal.MessageState;
@@ -77,7 +78,10 @@ record DocumentWriter(Vertx vertx, FhirServer fhir, CdaTranslation translation, 
                 List.of());
     }
 
-    /** Checks the original and the given entries. A refusal does not hold back later messages about new care. */
+    /**
+     * Checks the original and the given entries, and gives the original the label that they would inherit. A refusal
+     * does not hold back later messages about new care.
+     */
     private Future<DeliveryResult> checkErased(PatientMatch match, List<ResourceUpdate> entries) {
         ObjectNode patient = match.patient()
                 .orElseGet(() -> translation
@@ -96,9 +100,15 @@ record DocumentWriter(Vertx vertx, FhirServer fhir, CdaTranslation translation, 
                         resource.remove("content");
                         builder.add(resource);
                     }
-                    return fhir.checkErased(builder.bundle("batch"));
+                    return fhir.checkErased(builder.bundle("batch"))
+                            .onSuccess(checked -> labelOriginal(checked.codes().stream()));
                 })
                 .map(DeliveryResult::nonBlocking);
+    }
+
+    /** The original is written before its entries, so it must get their labels in advance. */
+    private void labelOriginal(Stream<String> labels) {
+        ConfidentialityCodes.highest(labels).ifPresent(translation.document()::label);
     }
 
     private Future<DocumentVersions> findVersions(String patient) {
@@ -138,6 +148,12 @@ record DocumentWriter(Vertx vertx, FhirServer fhir, CdaTranslation translation, 
 
     private Future<DeliveryResult> write(String patient, DocumentVersions versions, List<ObjectNode> stored) {
         translation.document().edit(document -> versions.replaced().forEach(older -> relate(document, older)));
+        Set<String> repeated = translation.entries().stream()
+                .map(update -> update.type() + "/" + id(patient, update))
+                .collect(Collectors.toSet());
+        labelOriginal(stored.stream()
+                .filter(entry -> repeated.contains(path(entry)))
+                .flatMap(entry -> ConfidentialityCodes.ofResource(entry).stream()));
         EntryChanges changes = new EntryChanges(stored);
         translation.entries().forEach(changes::observe);
         Future<DeliveryResult> done = writer(original()).run();

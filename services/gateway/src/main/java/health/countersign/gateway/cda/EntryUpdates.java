@@ -71,7 +71,7 @@ final class EntryUpdates {
 
     /** Returns the prefix of the identifier systems that are private to an organization's gateway. */
     static String namespace(String organization) {
-        return "https://countersign.health/cda/" + organization;
+        return OriginalLinks.CDA_NAMESPACE + organization;
     }
 
     /** Returns the update that writes a resource. A resource that the document repeats exactly gets the same update. */

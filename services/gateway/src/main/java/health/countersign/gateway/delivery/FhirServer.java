@@ -54,7 +54,8 @@ public interface FhirServer {
 
     /**
      * Returns the result with which the server would refuse the resources as erased data, or a delivered result
-     * without entries. Nothing is written.
+     * without entries. The codes of a delivered result have the highest label, R or V, that the resources would
+     * inherit. Nothing is written.
      *
      * @param bundle a Patient, followed by fewer than 1,000 of that patient's resources
      */

@@ -2,6 +2,7 @@ package health.countersign.gateway.delivery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.delivery.MemberServiceConnection.Reply;
 import health.countersign.gateway.journal.MessageState;
 import io.vertx.core.Future;
@@ -182,14 +183,20 @@ final class FhirServerClient implements FhirServer {
 
     @Override
     public Future<DeliveryResult> checkErased(ObjectNode bundle) {
-        if (newRegistration) {
-            return Future.succeededFuture(DeliveryResult.delivered(List.of()));
-        }
         Buffer bytes = Buffer.buffer(Uncheck.get(() -> JSON.writeValueAsBytes(bundle)));
-        return service.post("/fhir/Patient/$check-erased", "application/fhir+json", bytes, Map.of())
-                .map(reply -> reply.status() == 200
-                        ? DeliveryResult.delivered(List.of())
-                        : failure(reply.status(), reply.body(), ""));
+        String path = "/fhir/Patient/$check-erased" + (newRegistration ? "?registration=new" : "");
+        return service.post(path, "application/fhir+json", bytes, Map.of()).map(reply -> {
+            if (reply.status() == 200) {
+                Set<String> label =
+                        ConfidentialityCodes.ofResource(reply.body()).stream().collect(Collectors.toSet());
+                return new DeliveryResult(MessageState.DELIVERED, "", List.of(), label);
+            }
+            DeliveryResult failure = failure(reply.status(), reply.body(), "");
+            // A service of an earlier release ignores the parameter, and refuses data that was collected again.
+            return newRegistration && failure.state() == MessageState.REFUSED
+                    ? DeliveryResult.delivered(List.of())
+                    : failure;
+        });
     }
 
     private static DeliveryResult outcome(ObjectNode bundle, Reply reply) {
@@ -211,6 +218,10 @@ final class FhirServerClient implements FhirServer {
                 failures.add(failure(status(response), response.path("outcome"), type + ": "));
             }
         }
+        return combine(written, failures).withWarnings(LabelWarningReader.read(bundle, entries));
+    }
+
+    private static DeliveryResult combine(List<String> written, List<DeliveryResult> failures) {
         if (failures.isEmpty()) {
             return DeliveryResult.delivered(written);
         }

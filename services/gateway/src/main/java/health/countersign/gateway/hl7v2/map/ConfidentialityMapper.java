@@ -108,8 +108,8 @@ public final class ConfidentialityMapper {
                     .warn(
                             Hl7Error.Code.INTERNAL,
                             location,
-                            "Only the clinical data in this message is labeled restricted. Demographics, relatives and"
-                                    + " charges stay shared.");
+                            "All clinical data in this message is labeled restricted, and is withheld from the other"
+                                    + " organizations. Demographics, relatives and charges stay shared.");
         }
     }
 

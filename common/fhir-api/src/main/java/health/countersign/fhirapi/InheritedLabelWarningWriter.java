@@ -1,0 +1,87 @@
+package health.countersign.fhirapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.Confidentiality;
+import health.countersign.fhir.value.OriginalLinks;
+import health.countersign.fhirapi.plan.BundlePlan;
+import health.countersign.fhirapi.plan.RequestedResourceWrite;
+import health.countersign.fhirapi.response.FhirResponseBuilder;
+import health.countersign.fhirapi.response.OperationOutcomeFormatter;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
+import health.countersign.member.repeat.LabelInheritance;
+import health.countersign.platform.http.ApiResponse;
+import health.countersign.rules.resource.SecurityLabels;
+import java.util.Optional;
+import java.util.Set;
+
+/** Tells a sender that an entry has inherited a label, or that its original is withheld from other organizations. */
+final class InheritedLabelWarningWriter {
+    private static final Set<String> CODES = Set.of(LabelInheritance.CODE, LabelInheritance.ORIGINAL_CODE);
+
+    private InheritedLabelWarningWriter() {}
+
+    /** Returns whether the plan writes a Bundle entry with an inherited label, or as a restricted original. */
+    static boolean appliesTo(BundlePlan plan, int index) {
+        RequestedResourceWrite write = plan.writes().get(index);
+        return plan.inheritedLabels().containsKey(index)
+                || (write != null
+                        && write.base().isEmpty()
+                        && OriginalLinks.isOriginal(write.resource())
+                        && SecurityLabels.of(write.resource()).isPresent());
+    }
+
+    /** Returns a copy of the response to such an entry with its warning, unless the entry was refused. */
+    static ObjectNode add(BundlePlan plan, int index, ObjectNode response) {
+        if (!response.at("/response/status").asText().startsWith("2")) {
+            return response;
+        }
+        JsonNode resource = plan.writes().get(index).resource();
+        Confidentiality level = SecurityLabels.of(resource).orElseThrow();
+        ObjectNode copy = response.deepCopy();
+        if (OriginalLinks.isOriginal(resource)) {
+            warn(
+                    copy,
+                    LabelInheritance.ORIGINAL_CODE,
+                    "The original has restricted content, so it got the label " + level.code() + ". All of it is"
+                            + " withheld from the other organizations, which get only the entries without a label.");
+        } else {
+            warn(copy, LabelInheritance.CODE, LabelInheritance.message(level));
+        }
+        return copy;
+    }
+
+    /** Adds the warning of one response entry to another. */
+    static void copy(JsonNode from, ObjectNode to) {
+        find(from)
+                .ifPresent(
+                        issue -> warn(to, code(issue), issue.path("diagnostics").asText()));
+    }
+
+    /** Builds the HTTP response for a single resource that has such a warning. The warning goes into a header. */
+    static Optional<ApiResponse> single(ObjectNode entry, boolean minimal, boolean outcomeWanted) {
+        return find(entry)
+                .map(issue -> FhirResponseBuilder.single(
+                                outcomeWanted ? entry.deepCopy().without("resource") : entry, minimal)
+                        .with(
+                                "warning",
+                                "299 - \"" + code(issue) + ": "
+                                        + issue.path("diagnostics").asText() + "\""));
+    }
+
+    private static Optional<JsonNode> find(JsonNode entry) {
+        return entry.at("/response/outcome/issue")
+                .valueStream()
+                .filter(issue -> CODES.contains(code(issue)))
+                .findFirst();
+    }
+
+    private static String code(JsonNode issue) {
+        return issue.at("/details/coding/0/code").asText();
+    }
+
+    private static void warn(ObjectNode entry, String code, String text) {
+        OperationOutcomeFormatter.addWarning(
+                entry, new OperationOutcomeIssue("informational", code, text, Optional.empty()));
+    }
+}

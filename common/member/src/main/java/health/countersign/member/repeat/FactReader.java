@@ -1,0 +1,89 @@
+package health.countersign.member.repeat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import health.countersign.domain.CardId;
+import health.countersign.fhir.reading.FactMentionFinder;
+import health.countersign.fhir.reading.ReadingContext;
+import health.countersign.fhir.reading.StatedFact;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.rules.resource.SecurityLabels;
+import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.FhirIdAndSearchIndex;
+import health.countersign.store.entry.ResourceRepository;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads the facts and the labels of the stored and the proposed entries of one request. */
+final class FactReader {
+    private final ResourceRepository resources;
+    private final Map<String, JsonNode> proposed = new HashMap<>();
+
+    FactReader(ResourceRepository resources, Collection<ProposedEntry> entries) {
+        this.resources = resources;
+        entries.forEach(entry -> proposed.put(name(entry.card(), entry.type(), entry.id()), entry.resource()));
+    }
+
+    ResourceRepository resources() {
+        return resources;
+    }
+
+    List<StatedFact> factsOf(CardId card, JsonNode resource) {
+        ReadingContext context = new ReadingContext(
+                Instant.EPOCH, ZoneOffset.UTC, MissingNode.getInstance(), reference -> resolve(card, reference));
+        return Stream.concat(
+                        StatedFact.of(resource, context).stream(),
+                        AttachmentTexts.hashes(resource).map(StatedFact::ofAttachment))
+                .toList();
+    }
+
+    /** Returns the keys of the facts that a resource states, or that it mentions in any element or attachment. */
+    Set<String> keysOf(CardId card, JsonNode resource, FactMentionFinder mentions, AttachmentTexts texts) {
+        Set<String> keys = mentions.keysIn(resource, texts.of(resource));
+        factsOf(card, resource).forEach(fact -> keys.addAll(fact.keys()));
+        return keys;
+    }
+
+    /** Returns the committed version of an entry that has the type and the id of a resource. */
+    Optional<CurrentResourceVersion> stored(CardId card, JsonNode resource) {
+        return resources.onCard(
+                card,
+                Optional.of(resource.path("resourceType").asText()),
+                resource.path("id").asText());
+    }
+
+    /** Returns the version of a stored entry that the request proposes. */
+    Optional<JsonNode> proposed(CardId card, String type, String id) {
+        return Optional.ofNullable(proposed.get(name(card, type, id)));
+    }
+
+    /** Returns whether any committed version of an entry is restricted, or whether any is not. */
+    boolean hasVersion(CurrentResourceVersion entry, boolean restricted) {
+        return resources.versions(entry).stream()
+                .anyMatch(version -> SecurityLabels.of(version.tree()).isPresent() == restricted);
+    }
+
+    private Optional<JsonNode> resolve(CardId card, JsonNode element) {
+        FhirReference reference = FhirReference.of(element.path("reference").asText());
+        return reference
+                .type()
+                .flatMap(type -> proposed(card, type, reference.id())
+                        .or(() -> Optional.ofNullable(proposed.get(reference.id())))
+                        .or(() -> resources
+                                .onCard(card, reference.type(), reference.id())
+                                .or(() -> resources.find(type, reference.id()))
+                                .map(resources::tree)));
+    }
+
+    /** An entry refers to a Medication of the provider directory by this id. */
+    private static String name(CardId card, String type, String id) {
+        return FhirIdAndSearchIndex.globalId(card, type, id);
+    }
+}
