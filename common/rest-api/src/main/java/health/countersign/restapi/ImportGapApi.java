@@ -31,7 +31,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -54,11 +54,12 @@ record ImportGapApi(LocalMember self, StoreExecutor store, AccessAuditor auditor
     }
 
     private void add(RoutingContext context) {
-        BearerAuthHandler.ownCaller(context, ApiScopes.WRITE, self.id());
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.WRITE, self.id());
         CardId card = RequestParameterParser.card(context);
-        handle(context, fields -> fields.list(GAPS, ImportGapApi::parseGap), (session, gaps) -> {
+        report(context, caller, fields -> fields.list(GAPS, ImportGapApi::parseGap), (session, gaps) -> {
             requirePatient(session, card);
             new ImportGapTable(session).add(card, gaps);
+            return List.of(card);
         });
     }
 
@@ -81,8 +82,8 @@ record ImportGapApi(LocalMember self, StoreExecutor store, AccessAuditor auditor
     }
 
     private void replaceOfMessage(RoutingContext context) {
-        BearerAuthHandler.ownCaller(context, ApiScopes.WRITE, self.id());
-        handle(context, ImportGapApi::parseMessage, (session, report) -> {
+        Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.WRITE, self.id());
+        report(context, caller, ImportGapApi::parseMessage, (session, report) -> {
             ImportGapTable table = new ImportGapTable(session);
             table.removeOrigin(ImportGapFactory.originOf(report.message()));
             List<CardId> cards = self.reads(Section.MEDICAL) ? cardsOf(session, report) : List.of();
@@ -93,14 +94,22 @@ record ImportGapApi(LocalMember self, StoreExecutor store, AccessAuditor auditor
                     .map(gap -> isOnePerson ? gap : gap.withTitle(""))
                     .toList();
             cards.forEach(card -> table.add(card, gaps));
+            return cards;
         });
     }
 
-    private <T> void handle(
-            RoutingContext context, Function<StrictObjectReader, T> parser, BiConsumer<SqlSession, T> update) {
+    /** Stores a report, and audits it on the cards that the update returns. */
+    private <T> void report(
+            RoutingContext context,
+            Caller caller,
+            Function<StrictObjectReader, T> parser,
+            BiFunction<SqlSession, T, List<CardId>> update) {
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
         respond(
                 context,
-                parse(context, parser).compose(request -> store.update(session -> update.accept(session, request))));
+                parse(context, parser)
+                        .compose(request -> auditor.recordSelected(
+                                caller, session -> update.apply(session, request), AuditAction.GAP_REPORT, purpose)));
     }
 
     private static <T> Future<T> parse(RoutingContext context, Function<StrictObjectReader, T> parser) {

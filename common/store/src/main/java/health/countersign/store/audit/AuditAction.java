@@ -20,6 +20,9 @@ public enum AuditAction {
     /** The description of the entry for a user who dismisses notices about entries that an import did not store. */
     public static final String GAP_DISMISSAL = "import gap dismissal";
 
+    /** The description of the entry for an importer that reports entries that it did not store. */
+    public static final String GAP_REPORT = "import gap report";
+
     /** The actions that record a submitted change. Their descriptions have the form {@code <action> <change>}. */
     static final List<AuditAction> SUBMISSIONS = List.of(WRITE, CONSENT, LINK, HANDOVER);
 
@@ -34,7 +37,7 @@ public enum AuditAction {
         if (Stream.of("erasure ", "answer to erasure ").anyMatch(what::startsWith)) {
             return ERASURE;
         }
-        if (what.startsWith("withdrawal ") || what.equals(GAP_DISMISSAL)) {
+        if (what.startsWith("withdrawal ") || what.equals(GAP_DISMISSAL) || what.equals(GAP_REPORT)) {
             return WRITE;
         }
         return SUBMISSIONS.stream()
