@@ -40,6 +40,7 @@ record PayerNotice(JsonNode claim, JsonNode response, String code, String text) 
             }
         });
         for (InsurerPaymentDecision decision : decisions) {
+            ofWithheldReferences(decision).ifPresent(notices::add);
             BigDecimal unexplained = decision.decision().settlement().unexplained();
             if (unexplained.signum() != 0) {
                 notices.add(new PayerNotice(
@@ -52,6 +53,20 @@ record PayerNotice(JsonNode claim, JsonNode response, String code, String text) 
             }
         }
         return notices;
+    }
+
+    private static Optional<PayerNotice> ofWithheldReferences(InsurerPaymentDecision decision) {
+        String adjustments = decision.segments().providerAdjustments().stream()
+                .filter(plb -> plb.get(3, 2).equals(PayerSegments.WITHHELD_REFERENCE))
+                .map(plb -> plb.get(3, 1) + " " + plb.get(4))
+                .collect(Collectors.joining(", "));
+        String text =
+                ("The check %s has adjustments (PLB) whose references may name another patient: %s. Ask the payer,"
+                                + " whose gateway finds the original 835 by the check number.")
+                        .formatted(decision.traceNumber(), adjustments);
+        return adjustments.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PayerNotice(decision.claim(), decision.response(), "reference-withheld", text));
     }
 
     /** Returns a notice if the decisions of a check do not add up to the amount in the payer's own 835. */

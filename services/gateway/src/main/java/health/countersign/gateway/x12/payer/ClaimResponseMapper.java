@@ -112,7 +112,7 @@ record ClaimResponseMapper(ObjectNode response, List<MessageWarning> warnings) {
         amounts.addAdjustments(own, response);
         PayerSegments.add(response, withoutBankData(payment.heading()));
         PayerSegments.add(response, withoutAdjustments(own));
-        PayerSegments.add(response, payment.providerAdjustments());
+        addProviderAdjustments(payment);
         List<Loop> lines = payment.lines();
         if (items.isEmpty() && !lines.isEmpty()) {
             warnings.add(MessageWarning.routine(
@@ -136,6 +136,15 @@ record ClaimResponseMapper(ObjectNode response, List<MessageWarning> warnings) {
                 .ifPresent(difference -> warnings.add(MessageWarning.attention(
                         "answer-unexplained: The payment and the adjustments leave %s of the charge unexplained."
                                 .formatted(difference.toPlainString()))));
+    }
+
+    private void addProviderAdjustments(RemittedClaim payment) {
+        List<Segment> adjustments = new AdjustmentReferenceFilter(payment).adjustments();
+        PayerSegments.add(response, adjustments);
+        if (!adjustments.equals(payment.providerAdjustments())) {
+            warnings.add(MessageWarning.routine("reference-withheld: The reference of an adjustment (PLB) may name"
+                    + " another patient, so the provider receives only its reason and amount."));
+        }
     }
 
     /** Every provider on the card can read the response, so account numbers (BPR05 to BPR15) are left out. */

@@ -78,10 +78,11 @@ class PayerResponseTest {
                         "AMT*B6*100",
                         "CAS*CO*16*35.5",
                         "LQ*HE*M119",
-                        "PLB*1234567893*20261231*WO:OLD-1*30*L6*-2.25")
+                        "PLB*1234567893*20261231*WO:ASK PAYER*30*L6*-2.25")
                 .last()
                 .asString()
-                .startsWith("IEA");
+                .startsWith("reference-withheld: The check EFT-7")
+                .contains("WO 30");
     }
 
     @Test
@@ -141,6 +142,17 @@ class PayerResponseTest {
                 List.of(Segment.parse("CAS*CO*45*999"), Segment.parse("CLP*X*1*999*999"), Segment.parse("SE*1*1")));
 
         assertThat(office(response)).noneMatch(segment -> segment.endsWith("*999") || segment.equals("SE*1*1"));
+    }
+
+    @Test
+    void cardGetsOnlyTheAdjustmentReferencesThatNameNoOtherPatient() {
+        String adjustments = "WO:A-77 DOE*1*FB:A-78*1*WO:P-1001 DOE*1*L6:ICN-1*-1*FB:EFT-6*-1*72:P-1001/ICN-1*-1~";
+
+        ObjectNode response = response(remittance("80", PAYMENT + "PLB*1234567893*20261231*" + adjustments), undecided);
+
+        assertThat(response.toString())
+                .doesNotContain("A-77", "A-78", "DOE")
+                .contains("WO:ASK PAYER*1", "L6:ICN-1*-1", "FB:EFT-6*-1", "72:P-1001/ICN-1*-1");
     }
 
     @Test
