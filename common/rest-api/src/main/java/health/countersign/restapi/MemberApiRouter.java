@@ -82,6 +82,8 @@ public record MemberApiRouter(
         new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
         mountBillingQueries(router);
         new MessageReadApi(self, store, clock, auditor).mount(router);
+        new MessageErasureApi(self, store, clock).mount(router);
+        new MessageSearchKeyApi(self, store, auditor).mount(router);
         new ImportGapApi(self, store, auditor).mount(router);
         proofApi().mount(router);
         amendmentApi().mount(router);

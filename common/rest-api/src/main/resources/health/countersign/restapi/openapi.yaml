@@ -1291,6 +1291,98 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/message-erasures:
+    post:
+      operationId: checkMessageErasures
+      tags: [Gateway]
+      summary: Find out which gateway messages an erasure covers
+      description: |
+        The gateway polls this operation, and describes all its messages again whenever `revision` changes. The service
+        compares them with the erased changes and with its tombstones, and stores nothing.
+      security: [{token: ["cards:write"]}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [messages]
+              additionalProperties: false
+              properties:
+                messages:
+                  type: array
+                  maxItems: 500
+                  description: One element for each patient of each message. An unknown string is empty.
+                  items:
+                    type: object
+                    required: [ageMillis, sections, changes, identifiers, family, given, birthDate]
+                    additionalProperties: false
+                    properties:
+                      ageMillis: {type: integer, description: The time since the message arrived.}
+                      sections: {type: array, items: {type: string}, description: The sections whose content it has.}
+                      changes: {type: array, items: {$ref: "#/components/schemas/ChangeId"}}
+                      identifiers: {type: array, items: {type: string}, description: "`system|value` or `|value`."}
+                      family: {type: string}
+                      given: {type: string}
+                      birthDate: {type: string}
+            example: {messages: []}
+      responses:
+        "200":
+          description: One verdict for each element of `messages`, in order.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [revision, verdicts]
+                properties:
+                  revision: {type: string, description: Changes with each erasure. Empty if nothing has been erased.}
+                  verdicts:
+                    type: array
+                    description: "`unregistered` marks a later message about an erased patient who has no new card."
+                    items: {type: string, enum: [keep, erase, unregistered]}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/message-search-keys:
+    post:
+      operationId: findMessageSearchKeys
+      tags: [Gateway]
+      summary: Get the keys by which the gateway finds a patient's X12 messages
+      description: |
+        The gateway calls this operation with the user's token. The keys name the claims and claim responses that the
+        user may read, and combine the patient's name with the birth date, member ids and claim numbers. The audit log
+        records the search without the identifier.
+      security: [{token: ["cards:read"]}]
+      parameters:
+        - $ref: "#/components/parameters/Purpose"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [identifier]
+              additionalProperties: false
+              properties:
+                identifier: {type: string, description: "A patient identifier, as `system|value` or as a bare value."}
+            example: {identifier: "urn:oid:2.999.1|4711"}
+      responses:
+        "200":
+          description: The keys. There are none if no patient has the identifier.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [keys]
+                properties:
+                  keys: {type: array, items: {type: string}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/message-reads:
     post:
       operationId: recordMessageRead

@@ -62,6 +62,7 @@ GatewayMessages:
   properties:
     total: {type: integer, description: The number of messages on all pages. Earlier gateway releases omit it.}
     unreviewed: {type: integer, description: "The number of delivered messages that await a review, whatever the filter."}
+    incomplete: {type: string, description: The reason why a search by `number` may have missed messages.}
     messages: {type: array, items: {$ref: "#/components/schemas/GatewayMessage"}}
 
 ImportGaps:

@@ -66,6 +66,9 @@ class QueryPlanIT extends MemberApiTestBase {
             // The first or the last row.
             new BoundedStep("SELECT MAX(ord) FROM proposals", "SEARCH proposals"),
             new BoundedStep("WHERE appended > 0 ORDER BY ord LIMIT 1", "SCAN proposals"),
+            // These two tables grow only with erasures.
+            new BoundedStep("FROM erasure_history", "erasure_history"),
+            new BoundedStep("SELECT card, seq FROM erased_copies", "erased_copies"),
             new BoundedStep("SELECT 1 FROM import_gaps LIMIT 1", "SCAN import_gaps"),
             new BoundedStep("FROM read_records ORDER BY number DESC LIMIT 1", "SCAN read_records"),
             // The consortium's status examines a fixed number of recent proposals.

@@ -138,7 +138,8 @@ public record ChangeContentEraser(SqlSession session) {
                 .collect(Collectors.toSet());
         ErasedCopy erasure = new ErasedCopy(card, last.position().seq());
         new ErasedCopyTable(session).add(erasure, changes);
-        new ErasureTombstoneWriter(session).recordOwnCopy(card, last.evidence().id(), stored);
+        new ErasureTombstoneWriter(session)
+                .recordOwnCopy(erasure, last.evidence().id(), stored);
         apply(erasure, stored);
     }
 

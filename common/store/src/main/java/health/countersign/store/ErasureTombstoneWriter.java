@@ -4,19 +4,32 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.platform.operations.WallClock;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.store.ErasureTable.PendingReceipt;
 import health.countersign.store.audit.AuditLogRedactor;
 import health.countersign.store.bulk.ExportJobTable;
 import health.countersign.store.bulk.GroupTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ImportGapTable;
+import health.countersign.store.erased.ErasedCopyTable;
+import health.countersign.store.erased.ErasedCopyTable.ErasedCopy;
 import health.countersign.store.erased.ErasedDataRegistry;
 import health.countersign.store.erased.ErasedPatientQueryRedactor;
+import health.countersign.store.erased.ErasureHistoryTable;
+import health.countersign.store.erased.RelatedIdentifierCollector;
+import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalState;
+import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,23 +38,40 @@ import java.util.stream.Stream;
  */
 record ErasureTombstoneWriter(SqlSession session) {
     private static final String PATIENT = "Patient";
+    private static final Set<Section> ALL_SECTIONS = Set.of(Section.values());
 
     /**
-     * Writes the tombstones (hashes that block a later import) for an erasure. If the whole card is erased, also
-     * redacts the audit log.
+     * The values that identify the patient of erased content.
+     *
+     * @param patients all versions of the card's Patients
+     * @param identifiers the identifiers in the erased resources
+     */
+    private record Identity(List<JsonNode> patients, RelatedIdentifierCollector identifiers) {}
+
+    /**
+     * Writes the tombstones (hashes that block a later import) for an erasure, redacts the audit log, and records the
+     * erasure for the gateways.
      *
      * @param covered the changes whose content is about to be deleted
      */
     void record(Proposal erasure, List<StoredProposal> covered) {
         CardId card = erasure.header().card();
+        boolean wholeCard = erasure.header().erasure().orElseThrow().wholeCard();
         ErasedDataRegistry tombstones = ErasedDataRegistry.openOrCreate(session);
-        List<JsonNode> patients = addTombstones(tombstones, card, covered);
+        Identity identity = addTombstones(tombstones, card, covered);
         new ImportGapTable(session).erase(erasure);
-        // Redact the audit log only the first time that this card is erased. Rebuilding the read model replays the
+        boolean held = covered.stream().anyMatch(change -> new EntryTable(session).contains(change.change()));
+        boolean isNew =
+                held && addToHistory(card, erasure.id(), erasure.header().erases());
+        // Redact the audit log only the first time that this data is erased. Rebuilding the read model replays the
         // erasure. The replay must not redact entries that were written after the patient registered again.
-        if (erasure.header().erasure().orElseThrow().wholeCard() && !tombstones.isWholeCard(card)) {
-            redact(card, erasure.id(), patients);
+        if (wholeCard && !tombstones.isWholeCard(card)) {
+            redact(card, erasure.id(), identity);
             tombstones.addWholeCard(card);
+        } else if (!wholeCard && isNew && !identity.identifiers().all().isEmpty()) {
+            ErasedPatientQueryRedactor redactor =
+                    ErasedPatientQueryRedactor.ofSection(identity.identifiers().all());
+            new AuditLogRedactor(session).redactAll(erasure.id(), redactor::redact);
         }
     }
 
@@ -51,20 +81,54 @@ record ErasureTombstoneWriter(SqlSession session) {
      * @param lastChange the card's last committed change, which identifies the erasure in the redaction notices
      * @param covered the changes whose content is about to be deleted
      */
-    void recordOwnCopy(CardId card, ChangeId lastChange, List<StoredProposal> covered) {
+    void recordOwnCopy(ErasedCopy erasure, ChangeId lastChange, List<StoredProposal> covered) {
+        CardId card = erasure.card();
         redact(card, lastChange, addTombstones(ErasedDataRegistry.openOrCreate(session), card, covered));
+        addToHistory(erasure, WallClock.system().millis());
     }
 
-    /** Writes the tombstones of the changes, and returns all versions of the card's Patients. */
-    private List<JsonNode> addTombstones(ErasedDataRegistry tombstones, CardId card, List<StoredProposal> covered) {
+    /**
+     * Dates an agreed erasure by its last approval in Kafka. Unlike the local time, that time is the same if the
+     * service applies the erasure late, or again during a rebuild. The local time is used if the ledger was faster
+     * than Kafka.
+     */
+    private boolean addToHistory(CardId card, ChangeId erasure, Set<Section> sections) {
+        Map<String, Long> signed = new HashMap<>(session.map(
+                "SELECT organization, appended FROM answers WHERE change_id = ? AND appended > 0",
+                row -> row.getString(1),
+                row -> row.getLong(2),
+                erasure.hex()));
+        new ProposalTable(session)
+                .summary(erasure)
+                .ifPresent(proposal -> proposal.appended()
+                        .ifPresent(time -> signed.putIfAbsent(proposal.author().value(), time.toEpochMilli())));
+        CommittedChangeTable changes = new CommittedChangeTable(session);
+        long at = changes.find(erasure)
+                .filter(change -> signed.isEmpty()
+                        || !change.evidence().approvals().stream()
+                                .allMatch(approval -> signed.containsKey(
+                                        approval.organization().value())))
+                .flatMap(change -> changes.appliedAt(change.position().transaction()))
+                .map(Instant::toEpochMilli)
+                .orElseGet(() -> signed.values().stream().reduce(0L, Math::max));
+        return new ErasureHistoryTable(session).add(card, erasure.hex(), sections, at);
+    }
+
+    private void addToHistory(ErasedCopy erasure, long at) {
+        new ErasureHistoryTable(session).add(erasure.card(), "own copy " + erasure.seq(), ALL_SECTIONS, at);
+    }
+
+    private Identity addTombstones(ErasedDataRegistry tombstones, CardId card, List<StoredProposal> covered) {
         EntryTable entries = new EntryTable(session);
         List<JsonNode> patients =
                 new ArrayList<>(parse(entries.current(card, PATIENT)).toList());
+        RelatedIdentifierCollector identifiers = new RelatedIdentifierCollector();
         // Skip rejected changes: they may be about another patient, and were never part of the card.
         covered.stream()
                 .filter(change -> change.state() != ProposalState.REJECTED)
                 .flatMap(change -> parse(entries.of(change.change())))
                 .forEach(resource -> {
+                    identifiers.add(resource);
                     if (resource.path("resourceType").asText().equals(PATIENT)) {
                         patients.add(resource);
                     } else {
@@ -72,7 +136,31 @@ record ErasureTombstoneWriter(SqlSession session) {
                     }
                 });
         patients.forEach(patient -> tombstones.addPatient(card, patient));
-        return patients;
+        tombstones.addRelatedIdentifiers(card, patients, identifiers);
+        return new Identity(patients, identifiers);
+    }
+
+    /**
+     * Adds the erasures of release 0.4.0 and earlier to the history. The time at which an own copy was erased is
+     * unknown, so the time of the card's last change stands in for it.
+     */
+    void completeHistory() {
+        ErasureTable erasures = new ErasureTable(session);
+        for (PendingReceipt erasure : Stream.concat(erasures.unscrubbed().stream(), erasures.completed().stream())
+                .toList()) {
+            new ProposalTable(session)
+                    .proposal(erasure.change())
+                    .ifPresent(proposal -> addToHistory(
+                            erasure.card(), erasure.change(), proposal.header().erases()));
+        }
+        for (ErasedCopy erasure : new ErasedCopyTable(session).all()) {
+            long lastChange = session.one(
+                            "SELECT MAX(appended) FROM proposals WHERE card = ? AND content = 'erased'",
+                            row -> row.getLong(1),
+                            erasure.card().value())
+                    .orElseThrow();
+            addToHistory(erasure, lastChange);
+        }
     }
 
     /**
@@ -90,7 +178,7 @@ record ErasureTombstoneWriter(SqlSession session) {
                 .forEach((card, erasure) -> {
                     ErasedDataRegistry tombstones = ErasedDataRegistry.openOrCreate(session);
                     if (!tombstones.isWholeCard(card)) {
-                        redact(card, erasure, List.of());
+                        redact(card, erasure, new Identity(List.of(), new RelatedIdentifierCollector()));
                         tombstones.addWholeCard(card);
                         session.update("UPDATE erasures SET scrubbed = 0 WHERE change_id = ?", erasure.hex());
                     }
@@ -98,12 +186,13 @@ record ErasureTombstoneWriter(SqlSession session) {
     }
 
     /** Removes a card's patient from the data outside the cards: Groups, import gaps, exports and the audit log. */
-    private void redact(CardId card, ChangeId erasure, List<JsonNode> patients) {
+    private void redact(CardId card, ChangeId erasure, Identity identity) {
         new GroupTable(session).removeCard(card);
         new ImportGapTable(session).removeCard(card);
         new ExportJobTable(session).removeCard(card);
-        ErasedPatientQueryRedactor redactor = new ErasedPatientQueryRedactor(card, patients);
-        if (patients.isEmpty()) {
+        ErasedPatientQueryRedactor redactor = ErasedPatientQueryRedactor.ofCard(
+                card, identity.patients(), identity.identifiers().all());
+        if (identity.patients().isEmpty()) {
             new AuditLogRedactor(session).redactCard(card, erasure, redactor::redact);
         } else {
             new AuditLogRedactor(session).redactAll(erasure, redactor::redact);

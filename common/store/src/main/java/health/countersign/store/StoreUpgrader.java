@@ -41,6 +41,7 @@ record StoreUpgrader(DatabaseDialect engine) {
             new MissingAuditLogCheck(session).begin(storeState, allowNewAuditLog);
             new ErasureTombstoneWriter(session).catchUp();
             new ChangeContentEraser(session).reapplyOwnCopyErasures();
+            new ErasureTombstoneWriter(session).completeHistory();
             StoreMetadata meta = new StoreMetadata(session);
             if (meta.get(GENERATION).isEmpty()) {
                 new InitialSyncTracker(session).begin();

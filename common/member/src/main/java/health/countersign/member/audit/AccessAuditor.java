@@ -9,6 +9,7 @@ import health.countersign.store.audit.AuditActor;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.erased.ErasedPatientQueryRedactor;
 import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -145,7 +146,8 @@ public final class AccessAuditor {
     }
 
     private Future<Void> write(List<AccessEvent> events) {
-        return store.update(session -> new AuditLogTable(session).add(events));
+        return store.update(
+                session -> new AuditLogTable(session).add(ErasedPatientQueryRedactor.redactNew(session, events)));
     }
 
     private Future<Void> recordEmergency(List<AccessEvent> events) {

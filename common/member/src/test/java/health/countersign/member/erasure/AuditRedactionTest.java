@@ -15,6 +15,7 @@ import health.countersign.store.audit.AuditLogVerifier;
 import health.countersign.store.engine.Durability;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.erased.ErasedDataRegistry;
+import health.countersign.store.erased.ErasedPatientQueryRedactor;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +78,28 @@ class AuditRedactionTest extends InMemoryConsortiumTestBase {
         HashChainVerifier.AuditVerdict verdict = audit(Optional.of(noted));
         assertThat(verdict.isIntact() && verdict.hasCheckpoint()).isTrue();
         assertThat(verdict.redacted()).isEqualTo(9);
+    }
+
+    @Test
+    void redactsMemberIdsAlsoInLaterSearchesThatFindNobody() {
+        CardId insured = consortium.openCard("hospital-a", InMemoryConsortium.entry("Patient", "insured", """
+                        "contained":[{"resourceType":"Coverage","id":"c","subscriberId":"W,77/01",
+                        "payor":[{"identifier":{"value":"70001"}}]}]"""));
+        String query = "fhir search Coverage?subscriberid=other%2CW%5C%2C77%2F01";
+        String ofPayer = "fhir search Organization?identifier=70001";
+        record(AuditLogTable.NO_PATIENT, query, "TREAT");
+        record(AuditLogTable.NO_PATIENT, ofPayer, "TREAT");
+
+        ErasureFixture.erase(consortium, insured, Section.IDENTITY);
+
+        String redacted = "fhir search Coverage?subscriberid=[erased]";
+        assertThat(entries(AuditLogTable.NO_PATIENT)).containsExactly(redacted + " / TREAT", ofPayer + " / TREAT");
+        List<AccessEvent> later = hospital.read(session -> ErasedPatientQueryRedactor.redactNew(
+                session,
+                Stream.of(AuditLogTable.NO_PATIENT, OTHER_CARD)
+                        .map(about -> new AccessEvent(1, HOSPITAL, "gateway", about, query))
+                        .toList()));
+        assertThat(later).extracting(AccessEvent::what).containsExactly(redacted, query);
     }
 
     @Test

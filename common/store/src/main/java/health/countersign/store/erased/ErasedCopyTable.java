@@ -33,6 +33,13 @@ public record ErasedCopyTable(SqlSession session) {
                         .toList());
     }
 
+    /** Returns all erasures, including those that have ended. */
+    public List<ErasedCopy> all() {
+        return session.list(
+                "SELECT card, seq FROM erased_copies",
+                row -> new ErasedCopy(new CardId(row.getString(1)), row.getLong(2)));
+    }
+
     /** Returns each card's latest erasure if the read model has not applied it, as after a rebuild or a restore. */
     public List<ErasedCopy> unapplied() {
         return session.list(

@@ -72,6 +72,21 @@ public final class ErasedDataRegistry {
         }
     }
 
+    /**
+     * Stores the hashes by which a gateway's messages are recognized if they have no record number.
+     *
+     * @param patients all versions of the card's Patients
+     */
+    public void addRelatedIdentifiers(CardId card, List<JsonNode> patients, RelatedIdentifierCollector identifiers) {
+        table.add(card, SubjectFingerprints.stored(patients, identifiers.billing()));
+    }
+
+    /** Returns whether a normalized value identified a patient whose whole card has been erased. */
+    boolean isErasedIdentifier(String value) {
+        return table.cardsWith(List.of(SubjectFingerprints.ofValue(value))).stream()
+                .anyMatch(this::isWholeCard);
+    }
+
     /** Records that the whole card has been erased. */
     public void addWholeCard(CardId card) {
         table.add(card, List.of(ErasedResourceFingerprints.wholeCard(card)));
@@ -110,7 +125,7 @@ public final class ErasedDataRegistry {
                 .anyMatch(table::contains);
     }
 
-    private static boolean describesPatient(JsonNode resource) {
+    static boolean describesPatient(JsonNode resource) {
         String type = resource.path("resourceType").asText("");
         boolean sharedDevice = type.equals("Device") && !resource.has("patient");
         return ResourceSectionTable.r4().supports(type) && !SHARED_TYPES.contains(type) && !sharedDevice;

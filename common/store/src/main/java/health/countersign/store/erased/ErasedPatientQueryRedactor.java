@@ -5,12 +5,16 @@ import health.countersign.domain.CardId;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.audit.AuditLogRedactor;
+import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
+import health.countersign.store.engine.SqlSession;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,6 +45,7 @@ public final class ErasedPatientQueryRedactor {
 
     private static final Pattern PAGING_PARAMETER = Pattern.compile("_(count|offset|sort|total|summary)");
     private static final Pattern VALUE_SEPARATOR = Pattern.compile("[,|/$]");
+    private static final Pattern UNESCAPED_SEPARATOR = Pattern.compile("(?<!\\\\)[,|]");
     private static final Pattern DATE_PREFIX = Pattern.compile("^(eq|ge|le|ap)(?=\\d{4}-)");
     private static final int MIN_PREFIX_LENGTH = 3;
 
@@ -50,21 +55,52 @@ public final class ErasedPatientQueryRedactor {
      */
     private static final int MIN_ID_LENGTH = 4;
 
-    private final CardId card;
+    private final Optional<CardId> card;
     private final Set<String> nameWords = new HashSet<>();
 
     /** The erased patient's identifiers, ids, birth dates, phone numbers, email addresses and street addresses. */
     private final Set<String> values = new HashSet<>();
 
+    /** Tests whether a normalized value is a further identifier of the erased patient, such as a member id. */
+    private final Predicate<String> isRelatedIdentifier;
+
+    private ErasedPatientQueryRedactor(Optional<CardId> card, Predicate<String> isRelatedIdentifier) {
+        this.card = card;
+        this.isRelatedIdentifier = isRelatedIdentifier;
+    }
+
     /**
      * Creates a redactor for an erased card.
      *
      * @param patients all versions of the card's Patients; empty if they are no longer known
+     * @param identifiers the normalized identifiers in the card's other resources
      */
-    public ErasedPatientQueryRedactor(CardId card, List<JsonNode> patients) {
-        this.card = card;
-        patients.stream().map(NormalizedPatientDemographics::new).forEach(this::collectTraits);
-        values.remove("");
+    public static ErasedPatientQueryRedactor ofCard(CardId card, List<JsonNode> patients, Set<String> identifiers) {
+        ErasedPatientQueryRedactor redactor = new ErasedPatientQueryRedactor(Optional.of(card), identifiers::contains);
+        patients.stream().map(NormalizedPatientDemographics::new).forEach(redactor::collectTraits);
+        redactor.values.remove("");
+        return redactor;
+    }
+
+    /** Creates a redactor for the normalized identifiers in an erased section. */
+    public static ErasedPatientQueryRedactor ofSection(Set<String> identifiers) {
+        return new ErasedPatientQueryRedactor(Optional.empty(), identifiers::contains);
+    }
+
+    /**
+     * Redacts new audit entries of searches that found nobody, if they have an identifier of an erased patient. A
+     * gateway that retries a waiting claim would otherwise write the member id to the log again.
+     */
+    public static List<AccessEvent> redactNew(SqlSession session, List<AccessEvent> entries) {
+        return entries.stream()
+                .map(entry -> entry.card().equals(AuditLogTable.NO_PATIENT)
+                        ? ErasedDataRegistry.open(session)
+                                .map(tombstones -> new ErasedPatientQueryRedactor(
+                                                Optional.empty(), tombstones::isErasedIdentifier)
+                                        .redact(entry))
+                                .orElse(entry)
+                        : entry)
+                .toList();
     }
 
     private void collectTraits(NormalizedPatientDemographics patient) {
@@ -86,7 +122,7 @@ public final class ErasedPatientQueryRedactor {
      * Returns the audit entry with the erased patient's data redacted, or an equal entry if it contains no such data.
      */
     public AccessEvent redact(AccessEvent entry) {
-        boolean ownCard = entry.card().equals(card);
+        boolean ownCard = card.filter(entry.card()::equals).isPresent();
         return entry.withText(
                 redactAction(entry.what(), ownCard), entry.reason().map(purpose -> redactPurpose(purpose, ownCard)));
     }
@@ -148,10 +184,11 @@ public final class ErasedPatientQueryRedactor {
         return Stream.of(
                         Stream.of(text, text.substring(text.indexOf('|') + 1)),
                         Stream.of(text.split("[,|]", -1)),
+                        UNESCAPED_SEPARATOR.splitAsStream(text),
                         VALUE_SEPARATOR.splitAsStream(text))
                 .flatMap(parts -> parts)
                 .map(part -> normalize(DATE_PREFIX.matcher(part).replaceFirst("")))
-                .anyMatch(values::contains);
+                .anyMatch(part -> values.contains(part) || isRelatedIdentifier.test(part));
     }
 
     /**

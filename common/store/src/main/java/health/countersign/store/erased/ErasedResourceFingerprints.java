@@ -193,7 +193,7 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
                 .orElseGet(() -> join(node.asText()));
     }
 
-    private static String join(String... parts) {
+    static String join(String... parts) {
         return Stream.of(parts).map(part -> part.length() + ":" + part).collect(Collectors.joining());
     }
 }

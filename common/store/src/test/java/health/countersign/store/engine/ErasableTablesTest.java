@@ -60,6 +60,7 @@ class ErasableTablesTest {
             Migrations.HISTORY,
             "erased_copies",
             "erased_copy_changes",
+            "erasure_history",
             "import_gaps",
             "patient_group_members",
             "patient_groups",

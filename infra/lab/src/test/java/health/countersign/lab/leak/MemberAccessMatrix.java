@@ -120,7 +120,9 @@ public final class MemberAccessMatrix {
         for (String path : List.of("/import-gaps", "/import-gaps/dismissal")) {
             rows.put("POST /v1/cards/:card" + path, () -> expectOnCards(path, HttpMethod.POST, parties -> 400));
         }
-        rows.put("POST /v1/message-gaps", () -> expectOwn(HttpMethod.POST, "/v1/message-gaps", 400));
+        for (String path : List.of("/v1/message-gaps", "/v1/message-erasures", "/v1/message-search-keys")) {
+            rows.put("POST " + path, () -> expectOwn(HttpMethod.POST, path, 400));
+        }
         // The consortium under test runs no gateway.
         String messages = "/v1/gateway/messages";
         rows.put("GET " + messages, () -> expectOwn(HttpMethod.GET, messages, 404));
