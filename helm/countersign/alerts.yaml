@@ -170,7 +170,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "The gateway {{ $labels.instance }} has {{ $value }} refused messages"}
       - alert: CountersignFeedStuck
-        expr: countersign_available{part=~"feed-.+|x12-folder"} == 0
+        expr: countersign_available{part=~"feed-.+|x12-folder|erasures"} == 0
         for: 10m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.part }} of the gateway {{ $labels.instance }} makes no progress"}

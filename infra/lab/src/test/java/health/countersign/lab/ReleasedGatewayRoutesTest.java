@@ -20,7 +20,7 @@ class ReleasedGatewayRoutesTest {
     void gatewayServesEveryReleasedRoute(Vertx vertx) throws Exception {
         Router router = Router.router(vertx);
         // The APIs' dependencies can be null, because mounting an API only registers its handlers.
-        new MessagesApi(null, null, null, null, null).mount(router);
+        new MessagesApi(null, null, null, null, null, null).mount(router);
         new ClaimAndRemittanceApi(null, null).mount(router);
         new PayerApi(null, null, null).mount(router);
         new EligibilityApi(null, null).mount(router);

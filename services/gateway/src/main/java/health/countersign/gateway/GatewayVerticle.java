@@ -4,6 +4,8 @@ import health.countersign.gateway.cda.CdaDocumentHandler;
 import health.countersign.gateway.cda.DocumentAssignmentApi;
 import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.delivery.DeliveryScheduler;
+import health.countersign.gateway.delivery.ErasureClient;
+import health.countersign.gateway.delivery.ErasureScheduler;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.MessageReadAuditor;
@@ -17,6 +19,7 @@ import health.countersign.gateway.http.GatewayAddressFile;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.x12.ClaimIntake;
+import health.countersign.gateway.x12.WatchedFolder;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.PrivacyMode;
@@ -101,7 +104,8 @@ public final class GatewayVerticle extends VerticleBase {
         router.route("/v1/*").handler(new BearerAuthHandler(authenticator));
         MessageReadAuditor auditor =
                 new MessageReadAuditor(service, receiver, settings.auth().privacy());
-        new MessagesApi(settings.organization(), journal, receiver, service, auditor).mount(router);
+        ErasureScheduler erasures = createErasureScheduler(receiver, service);
+        new MessagesApi(settings.organization(), journal, receiver, service, auditor, erasures).mount(router);
         new DocumentAssignmentApi(settings.organization(), receiver, service.fhir()).mount(router);
         X12Endpoints x12 = createX12Endpoints(journal, service);
         x12.mount(router, auditor);
@@ -109,13 +113,32 @@ public final class GatewayVerticle extends VerticleBase {
         startDocumentIntake(formats, receiver, router);
         Future<?> listening =
                 Future.join(startEndpoints(formats, receiver), startFeeds(formats, journal, service, receiver));
-        scheduler.start();
-        stopActions.push(scheduler::stop);
+        startBackgroundWork(journal, erasures, scheduler);
         return listening
                 .compose(all -> x12.startFolder())
                 .compose(watching -> serve(router))
                 .compose(serving ->
                         new GatewayAddressFile(settings.journal().directory()).write(vertx, settings.http(), port()));
+    }
+
+    private ErasureScheduler createErasureScheduler(MessageReceiver receiver, MemberServiceConnection service) {
+        ErasureScheduler erasures = new ErasureScheduler(
+                receiver,
+                new ErasureClient(service, platform.clock(), settings.journal().keep()),
+                settings.x12().folder().map(WatchedFolder::outputOf),
+                platform.clock());
+        platform.health().addInformational("erasures", erasures::available);
+        return erasures;
+    }
+
+    private void startBackgroundWork(Journal journal, ErasureScheduler erasures, DeliveryScheduler scheduler) {
+        stopActions.push(scheduler::stop);
+        stopActions.push(erasures::stop);
+        erasures.start().onSuccess(checked -> scheduler.start());
+        journal.upgradeSearchKeys()
+                .onFailure(failure -> LOG.atWarn()
+                        .addKeyValue("failure", failure.getClass().getName())
+                        .log("failed to index the messages of an earlier release; the next start continues"));
     }
 
     private MemberServiceConnection connect(Tracer tracer) {

@@ -83,7 +83,7 @@ class RouteAccessTableTest {
     @Test
     void gatewayHasOneRowForEachRouteOfItsRouter(Vertx vertx) throws IOException {
         Router router = Router.router(vertx);
-        new MessagesApi(null, null, null, null, null).mount(router);
+        new MessagesApi(null, null, null, null, null, null).mount(router);
         new ClaimAndRemittanceApi(null, null).mount(router);
         new PayerApi(null, null, null).mount(router);
         new EligibilityApi(null, null).mount(router);

@@ -1,5 +1,6 @@
 package health.countersign.gateway.delivery;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
@@ -135,11 +136,32 @@ public record MessageReadAuditor(MemberServiceConnection service, MessageReceive
                         : Future.failedFuture(failure));
     }
 
+    /**
+     * Returns the keys by which the journal finds the X12 messages of the patients with an identifier, and records the
+     * user's search. Returns empty if the service is unavailable or too old.
+     */
+    public Future<Optional<List<String>>> recordSearch(RoutingContext context, String identifier) {
+        ObjectNode request = FhirServer.JSON.createObjectNode().put("identifier", identifier);
+        return service.postAsUser("/v1/message-search-keys", userHeaders(context), request)
+                .map(reply -> Optional.of(reply.body()
+                                .path("keys")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList())
+                        .filter(keys -> reply.status() == 200))
+                .otherwise(Optional.empty());
+    }
+
     private Future<Void> post(RoutingContext context, ObjectNode read) {
+        return service.postAsUser("/v1/message-reads", userHeaders(context), read)
+                .compose(MessageReadAuditor::requireRecorded);
+    }
+
+    private static Map<String, String> userHeaders(RoutingContext context) {
         Map<String, String> headers =
                 new HashMap<>(Map.of("authorization", context.request().getHeader("authorization")));
         PurposeOfUseParser.of(context.request()).ifPresent(purpose -> headers.put("x-purpose-of-use", purpose));
-        return service.postAsUser("/v1/message-reads", headers, read).compose(MessageReadAuditor::requireRecorded);
+        return headers;
     }
 
     private static Future<Void> requireRecorded(MemberServiceConnection.Reply reply) {

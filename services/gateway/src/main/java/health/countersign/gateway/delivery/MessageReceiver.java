@@ -122,14 +122,14 @@ public record MessageReceiver(
     }
 
     /** Runs an operation with exclusive access to a message, and passes it the message's current state. */
-    private <T> Future<T> exclusively(JournalEntry message, Function<JournalEntry, Future<T>> operation) {
+    <T> Future<T> exclusively(JournalEntry message, Function<JournalEntry, Future<T>> operation) {
         return scheduler.exclusively(
                 message.id(),
                 () -> journal.find(message.id()).compose(current -> operation.apply(current.orElse(message))));
     }
 
     /** Returns the notice for a sender that is still waiting for the outcome of a message that is being erased. */
-    private Future<Optional<SenderNotice>> discardNotice(JournalEntry message) {
+    Future<Optional<SenderNotice>> discardNotice(JournalEntry message) {
         if (message.state() != MessageState.QUEUED && message.state() != MessageState.WAITING) {
             return Future.succeededFuture(Optional.empty());
         }

@@ -58,12 +58,12 @@ record MessageListQuery(
         return Boolean.parseBoolean(value);
     }
 
-    Future<List<JournalEntry>> page(Journal journal, int size) {
+    Future<List<JournalEntry>> page(Journal journal, MessageSearch search, int size) {
         if (attention) {
             return journal.listUnreviewed(after, size);
         }
         return number.isPresent()
-                ? journal.findByName(number.get(), after, size)
+                ? journal.findByNames(search.keys(), after, size)
                 : journal.list(listedStates(), withErased, after, size);
     }
 

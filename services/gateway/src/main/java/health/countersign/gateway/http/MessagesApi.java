@@ -2,6 +2,7 @@ package health.countersign.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.delivery.ErasureScheduler;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.MessageReadAuditor;
@@ -35,7 +36,8 @@ public record MessagesApi(
         Journal journal,
         MessageReceiver receiver,
         MemberServiceConnection service,
-        MessageReadAuditor auditor) {
+        MessageReadAuditor auditor,
+        ErasureScheduler erasures) {
     private static final String READ = "cards:read";
     private static final String WRITE = "cards:write";
     private static final int PAGE = 100;
@@ -82,9 +84,18 @@ public record MessagesApi(
 
     private Future<ApiResponse> list(RoutingContext context) {
         MessageListQuery query = MessageListQuery.parse(context.request());
-        return query.page(journal, PAGE)
+        return query.number()
+                .map(number -> MessageSearch.of(context, number, journal, auditor))
+                .orElseGet(() -> Future.succeededFuture(MessageSearch.none()))
+                .compose(search -> list(context, query, search));
+    }
+
+    private Future<ApiResponse> list(RoutingContext context, MessageListQuery query, MessageSearch search) {
+        return query.page(journal, search, PAGE)
+                .compose(erasures::refresh)
                 .compose(messages -> auditedReports(context, messages)
                         .compose(reports -> reports.of(messages))
+                        .map(search::addGap)
                         .compose(body -> query.addCounts(journal, body))
                         .map(body -> messages.size() < PAGE
                                 ? json(200, body)
@@ -105,7 +116,7 @@ public record MessagesApi(
     }
 
     private Future<ApiResponse> get(RoutingContext context) {
-        return findMessage(context)
+        return findForReading(context)
                 .compose(message -> auditedReports(context, List.of(message)).compose(reports -> reports.of(message)))
                 .map(body -> json(200, body));
     }
@@ -113,7 +124,7 @@ public record MessagesApi(
     private Future<ApiResponse> content(RoutingContext context) {
         boolean original = context.request().getParam("original", "").equals("true");
         String reader = BearerAuthHandler.caller(context).subject();
-        return findMessage(context)
+        return findForReading(context)
                 .compose(message -> requireContent(message, original)
                         .compose(content -> auditor.recordMessage(context, message, content)
                                 .compose(v -> journal.recordRead(message.id(), reader))
@@ -121,7 +132,7 @@ public record MessagesApi(
     }
 
     private Future<ApiResponse> patients(RoutingContext context) {
-        return findMessage(context)
+        return findForReading(context)
                 .compose(message -> requireContent(message, false)
                         .compose(content -> auditor.recordMatches(context, message, content)))
                 .map(body -> json(200, body));
@@ -142,7 +153,7 @@ public record MessagesApi(
     private Future<ApiResponse> resend(RoutingContext context) {
         Buffer body = Buffer.buffer(JsonBodyParser.bytes(context));
         String by = BearerAuthHandler.caller(context).subject();
-        return findMessage(context)
+        return findForReading(context)
                 .compose(message ->
                         correction(message, body).compose(correction -> receiver.resend(message, correction, by)))
                 .compose(result -> {
@@ -233,7 +244,8 @@ public record MessagesApi(
     }
 
     private Future<ApiResponse> trace(RoutingContext context) {
-        return journal.findByName(context.pathParam("anything").strip(), 0, PAGE)
+        return journal.findByNames(List.of(context.pathParam("anything").strip()), 0, PAGE)
+                .compose(erasures::refresh)
                 .compose(messages -> auditedReports(context, messages)
                         .compose(reports -> reports.withChanges(messages, messages.size() < PAGE)))
                 .map(body -> json(200, body));
@@ -241,6 +253,13 @@ public record MessagesApi(
 
     private Future<JournalEntry> findMessage(RoutingContext context) {
         return journal.find(context.pathParam("id")).map(found -> found.orElseThrow(Problems::notFound));
+    }
+
+    /** Finds a message, and first applies any erasure that the gateway has not yet applied to it. */
+    private Future<JournalEntry> findForReading(RoutingContext context) {
+        return findMessage(context)
+                .compose(message -> erasures.refresh(List.of(message)))
+                .map(current -> current.get(0));
     }
 
     private static ApiResponse json(int status, JsonNode body) {

@@ -1,11 +1,13 @@
 package health.countersign.gateway.journal;
 
+import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -191,11 +193,32 @@ public final class Journal {
     }
 
     /**
-     * Returns the messages whose control number or patient identifier equals {@code name}, oldest first. Only messages
-     * after the journal position {@code after} are included.
+     * Returns the messages that have one of the given control numbers, patient identifiers or other search keys, oldest
+     * first. Only messages after the journal position {@code after} are included.
      */
-    public Future<List<JournalEntry>> findByName(String name, long after, int limit) {
-        return run(() -> messages.findByName(name, after, limit));
+    public Future<List<JournalEntry>> findByNames(Collection<String> names, long after, int limit) {
+        return run(() -> messages.findByNames(names, after, limit));
+    }
+
+    /** Returns the messages after the journal position {@code after} that have not been erased, oldest first. */
+    public Future<List<JournalEntry>> listStored(long after, int limit) {
+        return run(() -> messages.stored(after, limit));
+    }
+
+    /** Returns whether an X12 message is stored. */
+    public Future<Boolean> hasX12Messages() {
+        return run(() -> !messages.where("format IN ('x12', 'x12-payer') AND details IS NOT NULL LIMIT 1")
+                .isEmpty());
+    }
+
+    /** Adds the search keys that an earlier release did not store. The journal stays usable meanwhile. */
+    public Future<Void> upgradeSearchKeys() {
+        return SequentialFutures.repeat(() -> write(new SearchKeyUpgrade(messages, notes)::step));
+    }
+
+    /** Returns whether {@link #upgradeSearchKeys} has finished. */
+    public Future<Boolean> hasAllSearchKeys() {
+        return run(new SearchKeyUpgrade(messages, notes)::isDone);
     }
 
     /**
@@ -239,6 +262,7 @@ public final class Journal {
                         if (!updated.attention().equals(details.attention())) {
                             messages.setUnreviewed(current, true);
                         }
+                        messages.searchKeys().addClaims(current, attempt.entries());
                         proposals.save(current, attempt.proposals());
                         notice.ifPresent(this::queue);
                     }));
@@ -331,6 +355,20 @@ public final class Journal {
      */
     public Future<Void> erase(JournalEntry message, Optional<SenderNotice> notice) {
         return erase(() -> messages.where("id = ?", message.id()), notice).mapEmpty();
+    }
+
+    /** Erases some parts of a message immediately. The caller must have exclusive access to the message. */
+    public Future<Void> eraseParts(JournalEntry message, MessageRemainder remainder) {
+        return run(() -> {
+            file.transaction(() -> {
+                messages.find(message.id())
+                        .filter(current -> current.details().isPresent())
+                        .ifPresent(current -> messages.eraseParts(current, remainder));
+                return null;
+            });
+            scrubbed = file.scrub();
+            return null;
+        });
     }
 
     /**

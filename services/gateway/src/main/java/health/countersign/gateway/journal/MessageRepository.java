@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -63,12 +64,12 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
                 ON CONFLICT (place) DO UPDATE SET original = coalesce(original, content), content = excluded.content""",
                 message.position(),
                 key.encrypt("content " + message.id(), incoming.content().getBytes()));
-        Stream.concat(incoming.numbers().stream(), incoming.patients().stream())
-                .forEach(name ->
-                        file.update("INSERT OR IGNORE INTO names VALUES (?, ?)", key.hash(name), message.position()));
+        SensitiveMessageDetails details = SensitiveMessageDetails.of(incoming, history);
+        searchKeys().add(message, details);
+        searchKeys().add(message, incoming.content());
         setUnreviewed(message, incoming.warnings().stream().anyMatch(MessageWarning::needsAttention));
         MessageState state = incoming.rejection().isPresent() ? MessageState.REJECTED : MessageState.QUEUED;
-        return save(message, state, SensitiveMessageDetails.of(incoming, history), 0, Duration.ZERO);
+        return save(message, state, details, 0, Duration.ZERO);
     }
 
     JournalEntry save(
@@ -145,12 +146,49 @@ record MessageRepository(JournalDatabase file, JournalCipher key, InstantSource 
         return where("id = ?", id).stream().findFirst();
     }
 
-    List<JournalEntry> findByName(String name, long after, int limit) {
+    /** Replaces a message with its remainder. The message keeps its state and its position in the queue. */
+    void eraseParts(JournalEntry message, MessageRemainder remainder) {
+        SensitiveMessageDetails before = message.details().orElseThrow();
+        SensitiveMessageDetails details = remainder.erasesPatient() ? before.withoutErased(remainder) : before;
+        file.update(
+                "UPDATE contents SET content = ?, original = CASE WHEN ? THEN original END WHERE place = ?",
+                key.encrypt("content " + message.id(), remainder.content().getBytes()),
+                remainder.keepsOriginal(),
+                message.position());
+        saveDetails(message, details);
+        before.patients().stream()
+                .filter(remainder::erases)
+                .forEach(patient -> file.update(
+                        "DELETE FROM holds WHERE patient = ? AND place = ?", key.hash(patient), message.position()));
+        file.update("DELETE FROM names WHERE place = ?", message.position());
+        index(find(message.id()).orElseThrow());
+    }
+
+    /** Adds all search keys of a message that has not been erased. */
+    void index(JournalEntry message) {
+        searchKeys().add(message, message.details().orElseThrow());
+        Stream.of(false, true)
+                .flatMap(original -> content(message, original).stream())
+                .distinct()
+                .forEach(content -> searchKeys().add(message, content));
+    }
+
+    SearchKeyRepository searchKeys() {
+        return new SearchKeyRepository(file, key);
+    }
+
+    List<JournalEntry> findByNames(Collection<String> names, long after, int limit) {
         return where(
-                "place IN (SELECT place FROM names WHERE name = ? AND place > ?) ORDER BY place LIMIT ?",
-                key.hash(name),
+                "place IN (SELECT place FROM names WHERE name IN (SELECT value FROM json_each(?)) AND place > ?)"
+                        + " ORDER BY place LIMIT ?",
+                searchKeys().hashes(names),
                 after,
                 limit);
+    }
+
+    /** Returns the messages after a journal position that have not been erased, oldest first. */
+    List<JournalEntry> stored(long after, int limit) {
+        return where("+details IS NOT NULL AND place > ? ORDER BY place LIMIT ?", after, limit);
     }
 
     Optional<Buffer> content(JournalEntry message, boolean original) {

@@ -22,7 +22,7 @@ public enum MessageState {
     REJECTED,
     /** All FHIR resources from the message are committed to the patient's card. */
     DELIVERED,
-    /** A user erased the message before it was delivered. */
+    /** A user, or the erasure of its patient's data, erased the message before it was delivered. */
     DISCARDED;
 
     /**

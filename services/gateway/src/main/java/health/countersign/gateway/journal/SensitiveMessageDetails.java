@@ -167,6 +167,23 @@ public record SensitiveMessageDetails(
                 .toList();
     }
 
+    /** Removes the data that may concern an erased patient. It is unknown which patient a text or an entry is about. */
+    SensitiveMessageDetails withoutErased(MessageRemainder remainder) {
+        String note = "part-erased: A patient's part of this message was erased, together with the ";
+        List<String> notes = List.of(note + "message's warnings.");
+        return new SensitiveMessageDetails(
+                type,
+                numbers.stream().filter(number -> !remainder.erases(number)).toList(),
+                patients.stream().filter(patient -> !remainder.erases(patient)).toList(),
+                reason.isEmpty() ? "" : note + "reason for its state. To get a new reason, resend the message.",
+                Set.of(),
+                List.of(),
+                history,
+                notes,
+                attention.isEmpty() ? List.of() : notes,
+                List.of());
+    }
+
     SensitiveMessageDetails with(Step step) {
         return new SensitiveMessageDetails(
                 type,

@@ -70,7 +70,12 @@ public final class WatchedFolder {
         this.vertx = vertx;
         this.handler = handler;
         this.in = folder.resolve("in");
-        this.out = folder.resolve("out");
+        this.out = outputOf(folder);
+    }
+
+    /** Returns the directory of a watched folder to which the gateway writes. */
+    public static Path outputOf(Path folder) {
+        return folder.resolve("out");
     }
 
     /**

@@ -12,6 +12,7 @@ CREATE TABLE IF NOT EXISTS messages (
 );
 CREATE INDEX IF NOT EXISTS messages_by_state ON messages (state, place);
 CREATE INDEX IF NOT EXISTS messages_to_erase ON messages (changed) WHERE details IS NOT NULL;
+CREATE INDEX IF NOT EXISTS messages_of_x12 ON messages (place) WHERE format IN ('x12', 'x12-payer') AND details IS NOT NULL;
 -- Apart, so that a new state does not write a large message again. The original is there once a message is corrected.
 CREATE TABLE IF NOT EXISTS contents (place INTEGER PRIMARY KEY, content BLOB NOT NULL, original BLOB);
 -- Control numbers and patients, for look-ups.

@@ -77,7 +77,7 @@ class OverloadTest {
         });
 
         until(() ->
-                paths.stream().filter(path -> !path.equals("/v1/message-reads")).count() >= 2);
+                paths.stream().filter(path -> !path.startsWith("/v1/message-")).count() >= 2);
 
         assertThat(paths).noneMatch(path -> path.startsWith("/fhir"));
         assertThat(report(slow).path("reason").asText())

@@ -44,8 +44,8 @@ final class ListMessagesCommand extends MessageCommandBase {
     @Option(
             names = "--number",
             paramLabel = "NUMBER",
-            description = "List the messages in any state that have this control ID, claim number or patient"
-                    + " identifier (SYSTEM|VALUE).")
+            description = "List the messages in any state that have this control ID, claim number, member ID or"
+                    + " patient identifier (SYSTEM|VALUE, or only VALUE).")
     private String number;
 
     @Option(
@@ -70,6 +70,9 @@ final class ListMessagesCommand extends MessageCommandBase {
             }
         } while (page.header("link").isPresent());
         console.line("messages: %,d".formatted(listed));
+        if (page.json().containsKey("incomplete")) {
+            console.line("incomplete: " + page.json().getString("incomplete"));
+        }
         long unreviewed = page.json().getLong("unreviewed", 0L);
         if (unreviewed > 0 && !attention) {
             console.line("delivered, but awaiting a review: %,d (list them with --attention)".formatted(unreviewed));
