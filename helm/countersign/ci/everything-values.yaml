@@ -105,6 +105,7 @@ auth:
       audience: 00001111-aaaa-2222-bbbb-3333cccc4444
       maxLifetime: 1h
       scopeClaim: roles
+      subjectClaim: oid
       smart:
         tokenEndpoint: "https://login.example/token"
         authorizationEndpoint: "https://login.example/authorize"

@@ -50,7 +50,7 @@ auth:
       {{- with $issuer.organizations }}
       organizations: {{ toJson . }}
       {{- end }}
-      {{- range $key := list "organization" "organizationClaim" "audience" "maxLifetime" "scopeClaim" }}
+      {{- range $key := list "organization" "organizationClaim" "audience" "maxLifetime" "scopeClaim" "subjectClaim" }}
       {{- with get $issuer $key }}
       {{ kebabcase $key }}: {{ toJson . }}
       {{- end }}

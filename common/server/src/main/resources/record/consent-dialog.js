@@ -1,6 +1,6 @@
 // The dialogs that create and end Consents. They write through `/fhir`, because a patient's token cannot write to `/v1`.
 
-import { consentResource, hasEnded } from './consent-terms.js';
+import { consentResource, hasEnded, isPatientsOwnDenial } from './consent-terms.js';
 import { el } from './element.js';
 import { button, dialog } from './parts.js';
 import { mayWriteConsents } from './permissions.js';
@@ -110,6 +110,7 @@ async function endConsent(entry, view) {
  * @type {(entry: Entry, view: View, label: string, question: string) => HTMLElement | false}
  */
 export const endButton = (entry, view, label, question) => mayManageConsents(view) && view.record.isOwn(entry.card) && !hasEnded(entry)
+  && !(view.isGuardian && isPatientsOwnDenial(entry.resource))
   && button(label, () => openConsentDialog(view, {
     title: label, content: el('p', {}, question), confirm: words.consentEndYes, send: () => endConsent(entry, view),
   }));

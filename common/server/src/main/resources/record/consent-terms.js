@@ -11,6 +11,8 @@ const ORGANIZATIONS_ALIAS = 'https://countersign.health/organization';
 const GUARDIANS = 'https://countersign.health/guardians';
 /** Marks the copy of a Consent that the service has made for a linked card. Its value is `card/id/version`. */
 const COPY_OF = 'https://countersign.health/copy-of';
+/** Marks a restriction that a guardian has recorded. */
+const RECORDED_BY_GUARDIAN = 'https://countersign.health/recorded-by-guardian';
 const HL7 = 'http://terminology.hl7.org/CodeSystem';
 const CONFIDENTIALITY = `${HL7}/v3-Confidentiality`;
 /** The names of that code system that the service accepts. */
@@ -109,6 +111,14 @@ export const isEmergency = (consent) => permitsMembers(consent) && many(consent.
  * @type {(entry: Entry) => boolean}
  */
 export const isRestriction = (entry) => entry.effect === 'enforced' && entry.excluded !== undefined;
+
+/**
+ * Returns whether a Consent is a denial that a guardian cannot end, because no guardian has recorded it.
+ *
+ * @type {(consent: any) => boolean}
+ */
+export const isPatientsOwnDenial = (consent) => (consent.provision?.type === 'deny' || many(consent.policyRule?.coding).some((coding) => coding?.code === 'OPTOUT'))
+  && !many(consent.extension).some((extension) => extension?.url === RECORDED_BY_GUARDIAN);
 
 /** @type {(entry: Entry) => boolean} */
 export const isOptOut = (entry) => isRestriction(entry) && entry.excluded?.length === 0;

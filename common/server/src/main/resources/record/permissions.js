@@ -3,7 +3,7 @@
 
 import { many } from './reading/json.js';
 
-/** @typedef {{patient?: string, guardian_of?: unknown, scope?: string | string[], scp?: string | string[], roles?: string | string[]}} Claims */
+/** @typedef {{patient?: string, fhirUser?: unknown, profile?: unknown, guardian_of?: unknown, scope?: string | string[], scp?: string | string[], roles?: string | string[]}} Claims */
 
 /** A SMART App Launch scope, with its resource type and its permissions. A query may follow. */
 const SMART_SCOPE = /^(?:patient|user|system)\/(\w+|\*)\.(read|write|\*|c?r?u?d?s?)(\?.*)?$/;
@@ -24,8 +24,23 @@ const smartScopes = (claims) => scopes(claims).flatMap((scope) => {
 const permits = (claims, type, permission) => smartScopes(claims)
   .some((scope) => [type, '*'].includes(scope.type) && scope.permissions.includes(permission));
 
+/** A relative or absolute FHIR reference, with its resource type and its id. A version may follow. */
+const REFERENCE = /^(?:[^?#]*\/)?([A-Z][A-Za-z]*)\/([^/?#]+)(?:\/_history\/[^/?#]+)?$/;
+const PRIVATE_PERSONS = ['Patient', 'RelatedPerson', 'Person'];
+
+/**
+ * Returns whether the token names a user who is neither the patient nor a member of staff.
+ *
+ * @param {Claims} claims
+ */
+function namesAnotherPerson({ patient, fhirUser, profile }) {
+  const [, type = '', id] = REFERENCE.exec(String(fhirUser || profile)) ?? [];
+  if (type === 'Patient' && id === patient) return false;
+  return patient && fhirUser ? !['Practitioner', 'PractitionerRole'].includes(type) : PRIVATE_PERSONS.includes(type);
+}
+
 /** @type {(claims: Claims) => boolean} */
-export const isGuardian = (claims) => many(claims.guardian_of).length > 0;
+export const isGuardian = (claims) => many(claims.guardian_of).length > 0 || namesAnotherPerson(claims);
 
 /** @type {(claims: Claims) => boolean} */
 export const isPatientOrGuardian = (claims) => Boolean(claims.patient) || isGuardian(claims);

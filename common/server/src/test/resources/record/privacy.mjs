@@ -1,12 +1,12 @@
 // Tests the page's modules for permissions, restrictions and emergencies without a browser.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { confidentiality, excludedMembers, isOptOut, isRestrictedEntryPermit } from './consent-terms.js';
+import { confidentiality, excludedMembers, isOptOut, isPatientsOwnDenial, isRestrictedEntryPermit } from './consent-terms.js';
 import { Consortium } from './consortium.js';
 import { mergeEmergencies } from './emergency-history.js';
 import { lacks } from './emergency.js';
 import { forecastExclusion } from './exclusion-forecast.js';
-import { isScopeLimited, mayCorrect, mayRead, mayWriteConsents } from './permissions.js';
+import { isGuardian, isScopeLimited, mayCorrect, mayRead, mayWriteConsents } from './permissions.js';
 import { ProofDisclosureTracker } from './proof-disclosure.js';
 import { Record } from './record.js';
 import { oncePerView } from './view.js';
@@ -68,6 +68,18 @@ test('a receptionist is offered neither medical entries, corrections nor consent
   assert.deepEqual([mayRead(claims, 'Appointment'), mayRead(claims, 'Condition'), mayCorrect(claims), mayWriteConsents(claims)], [true, false, false, false]);
   assert.equal(mayWriteConsents({ scope: 'user/Patient.rs user/Consent.cruds' }), true);
   assert.equal(mayCorrect({ guardian_of: [{ patient: 'p1' }], scope: 'patient/*.read' }), false);
+});
+
+test('a user who is neither the patient nor staff is a guardian', () => {
+  const users = ['Patient/p1', 'https://ehr.example/Practitioner/7/_history/1', undefined, 'Patient/p2', 'RelatedPerson/p1', 'nonsense'];
+  assert.deepEqual(users.map((fhirUser) => isGuardian({ patient: 'p1', fhirUser })), [false, false, false, true, true, true]);
+  assert.deepEqual([isGuardian({ fhirUser: 'Person/7' }), isGuardian({ fhirUser: 'Device/7' })], [true, false]);
+});
+
+test('a denial belongs to the patient unless a guardian has recorded it', () => {
+  const denial = { provision: { type: 'deny' } };
+  const marked = { ...denial, extension: [{ url: 'https://countersign.health/recorded-by-guardian' }] };
+  assert.deepEqual([denial, marked, { provision: { type: 'permit' } }].map(isPatientsOwnDenial), [true, false, false]);
 });
 
 test('the highest confidentiality label counts, and only in its own code system', () => {

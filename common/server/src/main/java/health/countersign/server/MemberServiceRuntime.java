@@ -76,6 +76,7 @@ import health.countersign.store.Database;
 import health.countersign.store.engine.AttachmentLocationSettings;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.RestrictionCheckQueue;
 import health.countersign.store.proposal.ProposalTable;
@@ -172,7 +173,8 @@ public final class MemberServiceRuntime {
         LaneStateProvider lanes = new LaneStateProvider(store, self.document().lanes());
         this.seals = new BatchSealingHandler(self, store, lanes, log);
         this.follower = new LedgerFollowerService(self, memberContext, lanes, seals);
-        this.reviews = new ReviewHandler(self, reviewer, store, log, waiters, follower::catchUp, tracer, dependencies.clock());
+        this.reviews =
+                new ReviewHandler(self, reviewer, store, log, waiters, follower::catchUp, tracer, dependencies.clock());
         this.amendments = new EpochStartRequester(vertx, self, store, log, seals);
         this.submitter = new Submitter(vertx, store, signer, log, waiters, seals::ledgerNanos);
         Resubmitter resubmitter = new Resubmitter(self, signer, dependencies.clock(), tracer);
@@ -236,7 +238,8 @@ public final class MemberServiceRuntime {
                 .compose(v -> reindex(FhirIdAndSearchIndex::catchUp))
                 .compose(v -> reindex(FhirIdAndSearchIndex::upgradeRows))
                 .compose(v -> indexMissingContent(Optional.empty()))
-                .compose(v -> LateReaderMigration.run(self, store, dependencies.clock().instant()))
+                .compose(v -> LateReaderMigration.run(
+                        self, store, dependencies.clock().instant()))
                 .compose(v -> {
                     Future<Void> ready = readiness.start(
                             Map.of(ReadModelReadiness.LEDGER, follower::isCaughtUp, "log", startupOffsets::areReached));
@@ -303,6 +306,10 @@ public final class MemberServiceRuntime {
     public void mount(Router router) {
         api.mount(router);
         fhir.mount(router);
+    }
+
+    Future<Boolean> isSamePerson(String patient, String other) {
+        return store.read(session -> new LinkedCardFinder(session).isSamePerson(patient, other));
     }
 
     /**

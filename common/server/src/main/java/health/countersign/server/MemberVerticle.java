@@ -16,6 +16,7 @@ import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.RequestSpan;
+import health.countersign.platform.http.SamePatientHandler;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topics;
 import health.countersign.platform.tracing.Tracer;
@@ -232,8 +233,9 @@ public final class MemberVerticle extends VerticleBase {
         authenticator.followAmendments(member.endpoints());
         BearerAuthHandler bearer = new BearerAuthHandler(authenticator);
         ReadModelReadyGate readinessHandler = new ReadModelReadyGate(member.readiness());
-        router.route("/v1/*").handler(bearer).handler(readinessHandler);
-        router.route("/fhir/*").handler(bearer).handler(readinessHandler);
+        SamePatientHandler samePatient = new SamePatientHandler(member::isSamePerson);
+        router.route("/v1/*").handler(bearer).handler(readinessHandler).handler(samePatient);
+        router.route("/fhir/*").handler(bearer).handler(readinessHandler).handler(samePatient);
         member.mount(router);
         return router;
     }

@@ -1,13 +1,16 @@
 package health.countersign.server;
 
 import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.operations.WallClock;
+import health.countersign.store.entry.FhirIdAndSearchIndex;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
@@ -15,6 +18,7 @@ import io.vertx.ext.web.client.HttpResponse;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +65,24 @@ class LimitedReadersIT extends MemberApiTestBase {
         expect(403, getWith(token, path + "/reads"));
         expect(403, getWith(token, "/v1/trace/secret"));
         expect(403, getWith(consortium.tokenWithScopes(OWN, "user/Appointment.rs"), "/v1/cards?patient=" + patient));
+    }
+
+    @Test
+    void fhirUserDecidesBetweenThePatientAndAGuardian() throws IOException {
+        String card = open(patient);
+        LocalTokenIssuer issuer = LocalTokenIssuer.loadOrCreate(
+                directory.resolve("issuer.key"), "https://localhost/issuer", WallClock.system());
+        String globalId = FhirIdAndSearchIndex.globalId(new CardId(card), "Patient", patient);
+
+        for (String user : List.of("RelatedPerson/mother", "Patient/father", "Patient/" + globalId)) {
+            String token = issuer.withUserClaims(Map.of("fhirUser", user))
+                    .issueToPatient("countersign", new OrganizationId(OWN), patient);
+            expect(200, getWith(token, "/v1/cards/" + card));
+        }
+
+        assertThat(objects(reads(OWN, card)))
+                .extracting(read -> read.getString("actor"))
+                .endsWith("guardian", "guardian", "patient");
     }
 
     @Test

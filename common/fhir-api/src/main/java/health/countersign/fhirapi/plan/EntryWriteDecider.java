@@ -9,6 +9,7 @@ import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.StoredResourceMatcher.EntryLocation;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.RenderedResource;
+import health.countersign.member.access.GuardianWriteGuard;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.submit.DirectorySubmissionGuard;
 import health.countersign.platform.auth.SmartScopeOperation;
@@ -126,7 +127,10 @@ final class EntryWriteDecider {
             if (stored.isInDirectory() && !classifier.isOurs()) {
                 throw DirectorySubmissionGuard.notOwner();
             }
+            requireGuardianMayWrite(entryPlan, decision);
             decision = decision.withBase(classifier.base(self, seen));
+        } else {
+            requireGuardianMayWrite(entryPlan, decision);
         }
         entryPlan.decision = Optional.of(decision);
     }
@@ -171,6 +175,13 @@ final class EntryWriteDecider {
         policy(update ? SmartScopeOperation.UPDATE : SmartScopeOperation.CREATE)
                 .requireWrite(
                         entryPlan.entry.type(), entryPlan.card, entryPlan.tree(), entryPlan.entryLocation.known());
+    }
+
+    private void requireGuardianMayWrite(EntryPlanState entryPlan, EntryDecision decision) {
+        if (sender.caller().isGuardian()) {
+            new GuardianWriteGuard(policy(SmartScopeOperation.UPDATE))
+                    .require(entryPlan.card, write(entryPlan, decision).resource());
+        }
     }
 
     private ResourceAccessPolicy policy(SmartScopeOperation permission) {

@@ -21,6 +21,8 @@ import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
+import health.countersign.rules.resource.GuardianRestrictionMark;
+import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
@@ -37,6 +39,7 @@ import java.util.regex.Pattern;
  */
 final class ResourceToEntryConverter {
     private static final Pattern CHANGE_ID = Pattern.compile("[0-9a-f]{64}");
+    private static final String EXTENSION = "extension";
     private static final String META = "meta";
     private static final String REFERENCE = "reference";
     private static final String TAG = "tag";
@@ -131,8 +134,30 @@ final class ResourceToEntryConverter {
                 id,
                 Bytes.of(edits.apply(receivedResource.body().array())));
         JsonNode tree = edits.isEmpty() ? receivedResource.tree() : entry.resource();
+        if (entry.type().equals(PermittingConsent.TYPE)) {
+            entry = withGuardianMark(entry, tree);
+            tree = entry.resource();
+        }
         return new RequestedResourceWrite(
                 decision.card().orElseThrow(), decision.opens(), entry, tree, decision.base());
+    }
+
+    /** Sets or removes the mark of a guardian's restriction. The token decides, whatever the client has sent. */
+    private Content.Entry withGuardianMark(Content.Entry consent, JsonNode tree) {
+        JsonNode extensions = GuardianRestrictionMark.apply(
+                        tree, sender.caller().isGuardian())
+                .path(EXTENSION);
+        if (extensions.equals(tree.path(EXTENSION))) {
+            return consent;
+        }
+        JsonEditor edits = new JsonEditor().remove("/" + EXTENSION);
+        if (!extensions.isMissingNode()) {
+            edits.addJson("", EXTENSION, extensions.toString());
+        }
+        return new Content.Entry(
+                consent.type(),
+                consent.id(),
+                Bytes.of(edits.apply(consent.body().array())));
     }
 
     /**

@@ -11,6 +11,7 @@ import health.countersign.member.card.RestrictionCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.GuardianRestrictionMark;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.RestrictingConsent;
 import health.countersign.store.engine.SqlSession;
@@ -171,7 +172,7 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
     private static ObjectNode withFields(ObjectNode original, ObjectNode copy) {
         ObjectNode next = original.deepCopy().without(EDITABLE);
         EDITABLE.stream().filter(copy::has).forEach(field -> next.set(field, copy.get(field)));
-        return next;
+        return GuardianRestrictionMark.apply(next, GuardianRestrictionMark.isValidOn(copy));
     }
 
     /**

@@ -54,6 +54,8 @@ public record AuthSettings(
      * @param smart the details of this issuer that the service publishes to SMART apps
      * @param scopeClaim the name of the only claim from which scopes are read. For per-user permissions with Entra ID,
      *     set it to {@code roles}, because all users of an application get the same {@code scp} claim.
+     * @param subjectClaim the name of the claim that identifies the caller instead of {@code sub}. For Entra ID, set it
+     *     to {@code oid}, because its {@code sub} differs for each application and cannot be looked up.
      */
     public record Issuer(
             String issuer,
@@ -65,7 +67,8 @@ public record AuthSettings(
             Optional<String> audience,
             @Default("2h") Duration maxLifetime,
             Optional<SmartSettings> smart,
-            Optional<String> scopeClaim) {
+            Optional<String> scopeClaim,
+            Optional<String> subjectClaim) {
         private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1", "[::1]");
 
         public Issuer {

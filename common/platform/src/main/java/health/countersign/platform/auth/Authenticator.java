@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,9 +25,6 @@ import java.util.stream.Stream;
  * location is ignored. When in doubt, the token is rejected.
  */
 public final class Authenticator {
-    /** Matches a relative or absolute reference to a member of staff (SMART App Launch 2.2, claim {@code fhirUser}). */
-    private static final Pattern PRACTITIONER = Pattern.compile("(?:.*/)?Practitioner(?:Role)?/[^/]+");
-
     /** The tolerated clock skew: how far an issuer's clock may be ahead of ours. */
     private static final Duration LEEWAY = Duration.ofMinutes(1);
 
@@ -155,13 +151,21 @@ public final class Authenticator {
         return UnverifiedJwt.parse(token).isForPerson();
     }
 
+    /**
+     * Returns the id of the Patient that an accepted token names as its user. Returns empty for a token with the claim
+     * {@code guardian_of}, whose user is a guardian in any case.
+     */
+    public static Optional<String> userPatient(String token) {
+        UnverifiedJwt parsed = UnverifiedJwt.parse(token);
+        return TokenUser.of(parsed)
+                .flatMap(TokenUser::patient)
+                .filter(id -> parsed.guardianships().isEmpty());
+    }
+
     private Future<Caller> authenticatePinned(UnverifiedJwt token) {
         TrustedIssuer trustedIssuer = issuer(token);
         requireCurrent(token, Optional.of(trustedIssuer.issuer()));
-        Caller caller = caller(
-                token,
-                organization(token, trustedIssuer.issuer()),
-                trustedIssuer.issuer().scopeClaim());
+        Caller caller = caller(token, organization(token, trustedIssuer.issuer()), Optional.of(trustedIssuer.issuer()));
         return verify(token, trustedIssuer.keys()).map(caller);
     }
 
@@ -219,19 +223,26 @@ public final class Authenticator {
         });
     }
 
-    private Caller caller(UnverifiedJwt token, OrganizationId organization, Optional<String> scopeClaim) {
+    private Caller caller(UnverifiedJwt token, OrganizationId organization, Optional<Issuer> issuer) {
         Instant now = clock.instant();
+        Optional<TokenUser> user = TokenUser.of(token);
+        Optional<String> launchPatient = token.claim("patient");
         Optional<Set<String>> guardianOf = token.guardianships()
                 .map(all -> all.stream()
                         .filter(guardianship -> now.isBefore(guardianship.until()))
                         .map(Guardianship::patient)
-                        .collect(Collectors.toSet()));
-        // In a guardian's token, the patient claim is only the launch context. It must not make the guardian a patient.
-        Optional<String> patient = token.claim("patient").filter(id -> guardianOf.isEmpty());
-        boolean practitioner =
-                token.claim("fhirUser").filter(PRACTITIONER.asMatchPredicate()).isPresent();
+                        .collect(Collectors.toSet()))
+                .or(() -> user.filter(named -> named.isGuardian(launchPatient))
+                        .map(named -> launchPatient.map(Set::of).orElse(Set.of())));
         return new Caller(
-                organization, token.scopes(scopeClaim), token.subject(), patient, guardianOf, practitioner, now);
+                organization,
+                token.scopes(issuer.flatMap(Issuer::scopeClaim)),
+                token.subject(issuer.flatMap(Issuer::subjectClaim)),
+                // In a guardian's token, the patient claim must not make the guardian a patient.
+                launchPatient.filter(id -> guardianOf.isEmpty()),
+                guardianOf,
+                user.filter(TokenUser::isStaff).isPresent(),
+                now);
     }
 
     /** Returns the time at which the token expires or the next of its guardianships ends, whichever is earlier. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +59,13 @@ public record Caller(
     /** Returns this caller as the sender of a later request with the same token. */
     public Caller at(Instant time) {
         return new Caller(organization, scopes, subject, patient, guardianOf, practitioner, time);
+    }
+
+    /** Returns this caller as the given patient, with only its {@code patient/} scopes. */
+    public Caller asPatient(String id) {
+        Set<String> own =
+                scopes.stream().filter(scope -> scope.startsWith("patient/")).collect(Collectors.toSet());
+        return new Caller(organization, own, subject, Optional.of(id), requestTime);
     }
 
     /**

@@ -19,6 +19,7 @@ public final class TokenException extends RuntimeException {
         NOT_YET,
         LIVES_TOO_LONG,
         ORGANIZATION,
+        SUBJECT,
         LEFT
     }
 

@@ -168,7 +168,23 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
         return Optional.ofNullable(claims.get(Guardianship.CLAIM)).map(Guardianship::parseClaim);
     }
 
-    String subject() {
+    /**
+     * Returns the name of the caller. An application's token may lack the configured claim, because claims such as
+     * {@code upn} exist only for people.
+     *
+     * @param subjectClaim the claim that the issuer's settings select
+     * @throws TokenException if a person's token lacks that claim, because the audit log could not name the person
+     */
+    String subject(Optional<String> subjectClaim) {
+        Optional<String> configured = subjectClaim.flatMap(
+                name -> claims.get(name) instanceof Long number ? Optional.of(number.toString()) : singleValue(name));
+        if (subjectClaim.isPresent() && configured.isEmpty() && isForPerson()) {
+            throw new TokenException(Reason.SUBJECT);
+        }
+        return configured.orElseGet(this::defaultSubject);
+    }
+
+    private String defaultSubject() {
         return SUBJECT_CLAIMS.stream()
                 .flatMap(name -> claim(name).stream())
                 .findFirst()

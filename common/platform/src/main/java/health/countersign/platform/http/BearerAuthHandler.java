@@ -36,8 +36,7 @@ public record BearerAuthHandler(Authenticator authenticator) implements Handler<
     /** Fails with 403 unless the verified token of the request was issued to a person. */
     public static void requirePerson(RoutingContext context) {
         Caller caller = caller(context);
-        String token = context.request().getHeader("authorization").substring(SCHEME.length());
-        if (!Authenticator.isForPerson(token.strip())) {
+        if (!Authenticator.isForPerson(token(context))) {
             throw new ProblemException(
                     403,
                     "person-required",
@@ -46,6 +45,18 @@ public record BearerAuthHandler(Authenticator authenticator) implements Handler<
                                     .formatted(caller.subject())
                             + " Sign in with a personal account.");
         }
+    }
+
+    /** Returns the token of a request that passed this handler. */
+    static String token(RoutingContext context) {
+        return context.request()
+                .getHeader("authorization")
+                .substring(SCHEME.length())
+                .strip();
+    }
+
+    static void setCaller(RoutingContext context, Caller caller) {
+        context.put(KEY, caller);
     }
 
     @Override
@@ -58,7 +69,7 @@ public record BearerAuthHandler(Authenticator authenticator) implements Handler<
         authenticator
                 .authenticate(header.substring(SCHEME.length()).strip())
                 .onSuccess(caller -> {
-                    context.put(KEY, caller);
+                    setCaller(context, caller);
                     context.next();
                 })
                 .onFailure(failure -> {
@@ -75,6 +86,10 @@ public record BearerAuthHandler(Authenticator authenticator) implements Handler<
         if (reason == TokenException.Reason.ID_TOKEN) {
             return Problems.unauthenticated("Expected an access token, but received an ID token or similar."
                     + " Request an access token from the identity provider.");
+        }
+        if (reason == TokenException.Reason.SUBJECT) {
+            return Problems.unauthenticated("The access token lacks the claim that identifies its user."
+                    + " Ask your administrator to check the issuer setting subject-claim.");
         }
         if (reason == TokenException.Reason.KEYS_AWAY) {
             return Problems.unavailable(

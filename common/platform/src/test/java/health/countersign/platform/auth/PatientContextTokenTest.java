@@ -3,9 +3,13 @@ package health.countersign.platform.auth;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a patient's own token is told apart from a clinician's token that names a patient. */
 class PatientContextTokenTest extends TokenFixture {
@@ -13,7 +17,9 @@ class PatientContextTokenTest extends TokenFixture {
     @CsvSource({
         "Patient/ann, patient/*.read, true",
         "Patient/ann, patient/*.read user/Observation.rs, false",
+        "https://ehr.example/fhir/Patient/ann/_history/3, patient/*.read, true",
         "Practitioner/7, patient/*.read, false",
+        "Practitioner/7/_history/3, patient/*.read, false",
         "https://ehr.example/fhir/PractitionerRole/7, patient/*.read, false"
     })
     void cliniciansTokenWithAPatientContextIsNotThePatients(String user, String scope, boolean isPatient) {
@@ -24,6 +30,56 @@ class PatientContextTokenTest extends TokenFixture {
         Caller caller = await(authenticator().authenticate(signed(claims)));
 
         assertThat(caller.isPatient()).isEqualTo(isPatient);
+        assertThat(caller.isGuardian()).isFalse();
         assertThat(caller.patients()).containsExactly("ann");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "RelatedPerson/ann",
+                "Person/7",
+                "Patient/mother",
+                "Patient/mother/_history/ann",
+                "https://ehr.example/fhir/RelatedPerson/7/_history/2",
+                "https://ehr.example/fhir/RelatedPerson/7?next=/Practitioner/7",
+                "Device/7",
+                "ann"
+            })
+    void userWhoIsNeitherThePatientNorStaffIsAGuardian(String user) {
+        Map<String, Object> claims = claims("fhirUser", user);
+        claims.putAll(Map.of("patient", "ann", "scope", "patient/*.read user/*.cruds cards:read"));
+
+        Caller caller = await(authenticator().authenticate(signed(claims)));
+
+        assertThat(caller.guardianOf()).contains(Set.of("ann"));
+        assertThat(caller.isPatient()).isFalse();
+        assertThat(caller.hasScope("cards:read")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fhirUser, RelatedPerson/7, false",
+        "profile, RelatedPerson/7, false",
+        "fhirUser, Device/7, true",
+        "profile, https://login.example/People/kim, true"
+    })
+    void privatePersonWithoutAPatientReadsNothing(String claim, String user, boolean readsCards) {
+        Map<String, Object> claims = claims(claim, user);
+        claims.put("scope", "user/*.rs");
+
+        assertThat(await(authenticator().authenticate(signed(claims))).hasScope("cards:read"))
+                .isEqualTo(readsCards);
+    }
+
+    @Test
+    void fhirUserDoesNotExtendAGuardianshipThatHasEnded() {
+        Map<String, Object> claims =
+                claims("guardian_of", List.of(Map.of("patient", "ann", "until", "2020-01-01T00:00:00Z")));
+        claims.putAll(Map.of("patient", "ann", "fhirUser", "Patient/mother"));
+
+        assertThat(await(authenticator().authenticate(signed(claims))).patients())
+                .isEmpty();
+        assertThat(Authenticator.userPatient(signed(claims))).isEmpty();
     }
 }

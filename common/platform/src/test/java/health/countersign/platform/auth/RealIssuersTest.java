@@ -27,6 +27,7 @@ class RealIssuersTest extends TokenFixture {
 
     private Optional<String> audience = Optional.empty();
     private Optional<String> scopeClaim = Optional.empty();
+    private Optional<String> subjectClaim = Optional.empty();
 
     /**
      * Generates an RSA key that does not specify an algorithm. The keys of Microsoft Entra ID do not specify one
@@ -70,6 +71,20 @@ class RealIssuersTest extends TokenFixture {
 
         assertThat(accepted(rsa, fixed(TWO_HOURS), withoutRole).scopes()).isEmpty();
         assertThat(accepted(rsa, fixed(TWO_HOURS), reader).scopes()).containsExactly("cards:read");
+    }
+
+    @Test
+    void subjectClaimNamesPeopleAndIsOptionalOnlyForApplications() throws Exception {
+        subjectClaim = Optional.of("upn");
+        String employee = SignedTokens.sign(rsa, JWSAlgorithm.RS256, claims("upn", "kim@lab.example"));
+        String guest = SignedTokens.sign(rsa, JWSAlgorithm.RS256, claims("upn", ""));
+        Map<String, Object> claims = claims("idtyp", "app");
+        claims.put("sub", "robot");
+        String application = SignedTokens.sign(rsa, JWSAlgorithm.RS256, claims);
+
+        assertThat(accepted(rsa, fixed(TWO_HOURS), employee).subject()).isEqualTo("kim@lab.example");
+        assertThat(refused(rsa, fixed(TWO_HOURS), guest)).isEqualTo(Reason.SUBJECT);
+        assertThat(accepted(rsa, fixed(TWO_HOURS), application).subject()).isEqualTo("robot");
     }
 
     /** Keycloak sends a user's organizations as a list. */
@@ -156,7 +171,8 @@ class RealIssuersTest extends TokenFixture {
                 audience,
                 maxLifetime,
                 Optional.empty(),
-                scopeClaim);
+                scopeClaim,
+                subjectClaim);
     }
 
     private Caller accepted(JWK key, AuthSettings.Issuer issuer, String token) throws Exception {

@@ -44,6 +44,20 @@ public record LinkedCardFinder(ResourceRepository resources) {
         return ids.stream().flatMap(id -> ofPatient(id).stream()).collect(Collectors.toSet());
     }
 
+    /** Returns whether two FHIR ids name the same Patient, or Patients on two cards whose link is undisputed. */
+    public boolean isSamePerson(String patient, String other) {
+        Optional<CurrentResourceVersion> second = resources.find(PATIENT, other);
+        return second.isPresent()
+                && resources
+                        .find(PATIENT, patient)
+                        .filter(first -> first.card().equals(second.get().card())
+                                ? first.id().equals(second.get().id())
+                                : person(first.card())
+                                        .undisputed()
+                                        .contains(second.get().card()))
+                        .isPresent();
+    }
+
     /**
      * Returns the card's most informative Patient resource. A Patient that has an identifier is preferred. If none has
      * one, returns the first Patient.

@@ -8,6 +8,9 @@ import java.util.Optional;
 record Approval(AppRequest request, List<Person> patients, List<Person> practitioners) {
     /** The value of the form field {@code user} with which the chosen patient signs in. */
     static final String PATIENT = "patient";
+
+    /** The form value for signing in as a guardian of the selected patient. */
+    static final String GUARDIAN = "guardian";
     /** The value of the form field {@code user} with which the user of this machine signs in. */
     static final String STAFF = "staff";
 
@@ -26,9 +29,12 @@ record Approval(AppRequest request, List<Person> patients, List<Person> practiti
                 : Optional.empty();
         String defaultUser = offersPatientAsUser() ? PATIENT : STAFF;
         String chosen = form.optional("user").orElse(defaultUser);
-        Person user = chosen.equals(defaultUser)
-                ? patient.filter(any -> offersPatientAsUser()).orElseGet(Person::localUser)
-                : find(practitioners, chosen);
+        Person user;
+        if (chosen.equals(defaultUser)) {
+            user = patient.filter(any -> offersPatientAsUser()).orElseGet(Person::localUser);
+        } else {
+            user = chosen.equals(GUARDIAN) && offersPatientAsUser() ? Person.guardian() : find(practitioners, chosen);
+        }
         return new AppGrant(request, request.scopesGrantedBy(user), user, patient.map(Person::subject));
     }
 

@@ -94,7 +94,7 @@ final class ApprovalPage {
 
     private static String users(Approval approval) {
         String first = approval.offersPatientAsUser()
-                ? option(Approval.PATIENT, "The patient")
+                ? option(Approval.PATIENT, "The patient") + option(Approval.GUARDIAN, "A guardian of the patient")
                 : option(Approval.STAFF, Person.localUser().name() + " (staff, without fhirUser)");
         return approval.practitioners().stream()
                 .map(each -> option(each.reference().orElseThrow(), each.name() + " (practitioner)"))

@@ -20,6 +20,11 @@ record Person(Optional<String> reference, String name, String birthDate) {
         return new Person(Optional.empty(), System.getProperty("user.name"), "");
     }
 
+    /** Returns a guardian for trying apps. The RelatedPerson that it names is not stored. */
+    static Person guardian() {
+        return new Person(Optional.of("RelatedPerson/guardian"), "Guardian", "");
+    }
+
     /** Reads a Patient or Practitioner. A person without a current name is shown by reference. */
     static Person of(JsonObject resource) {
         String reference = resource.getString("resourceType") + "/" + resource.getString("id");

@@ -90,6 +90,15 @@ class SmartAuthorizationTest {
     }
 
     @Test
+    void guardianIsNamedAsARelatedPerson() throws Exception {
+        JsonObject response = provider.token(redeem(allow(authorize().body(), "guardian")));
+
+        assertThat(claims(response, "access_token"))
+                .containsEntry("fhirUser", provider.address() + "/fhir/RelatedPerson/guardian")
+                .containsEntry("patient", "amy");
+    }
+
+    @Test
     void denialReachesTheApp() throws Exception {
         assertThat(location(decide(authorize().body(), "deny", "", "")))
                 .startsWith(APP + "?error=access_denied")

@@ -1,0 +1,60 @@
+package health.countersign.platform.auth;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The user that a SMART token names in its claim {@code fhirUser} (SMART App Launch 2.2, "Scopes for requesting
+ * identity data").
+ *
+ * @param type the resource type, or an empty string if the claim is not a reference
+ */
+record TokenUser(String type, String id) {
+    /** Matches a relative or absolute reference, with or without a version. */
+    private static final Pattern REFERENCE =
+            Pattern.compile("(?:[^?#]*/)?([A-Z][A-Za-z]*)/([^/?#]+)(?:/_history/[^/?#]+)?");
+
+    private static final String CLAIM = "fhirUser";
+    private static final String PATIENT = "Patient";
+    private static final Set<String> STAFF = Set.of("Practitioner", "PractitionerRole");
+    private static final Set<String> PRIVATE_PERSONS = Set.of(PATIENT, "RelatedPerson", "Person");
+    private static final TokenUser UNKNOWN = new TokenUser("", "");
+
+    /** Returns the user of a token, or empty if the token names none. */
+    static Optional<TokenUser> of(UnverifiedJwt token) {
+        Object claim = token.claims().get(CLAIM);
+        if (claim != null && !claim.equals("")) {
+            return Optional.of(token.singleValue(CLAIM).map(TokenUser::parse).orElse(UNKNOWN));
+        }
+        // Early versions of SMART name the user in "profile". Other issuers put the URL of a web page there.
+        return token.claim("profile").map(TokenUser::parse).filter(user -> PRIVATE_PERSONS.contains(user.type()));
+    }
+
+    private static TokenUser parse(String reference) {
+        Matcher parts = REFERENCE.matcher(reference);
+        return parts.matches() ? new TokenUser(parts.group(1), parts.group(2)) : UNKNOWN;
+    }
+
+    boolean isStaff() {
+        return STAFF.contains(type);
+    }
+
+    /** Returns the user's id if the user is a Patient. */
+    Optional<String> patient() {
+        return Optional.of(id).filter(any -> type.equals(PATIENT));
+    }
+
+    /**
+     * Returns whether the user has the limits of a guardian. That applies to every user who is neither staff nor the
+     * patient. Without a patient, it applies only to people, because a backend service can name itself as a Device.
+     *
+     * @param launchPatient the token's {@code patient} claim
+     */
+    boolean isGuardian(Optional<String> launchPatient) {
+        return launchPatient.isPresent()
+                ? !isStaff() && !patient().equals(launchPatient)
+                : PRIVATE_PERSONS.contains(type);
+    }
+}
