@@ -3,6 +3,7 @@ package health.countersign.fhirapi;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.ResourceSubsetter;
 import health.countersign.fhirapi.bulk.ExportService;
+import health.countersign.fhirapi.bulk.RemovalLogMaintenance;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.PageRequest;
 import health.countersign.fhirapi.write.ChangeOutcomeLookup;
@@ -83,6 +84,7 @@ public final class FhirApi {
         AttachmentExtractor attachments = new AttachmentExtractor(store, member.files(), uploads);
         new AsyncWriteStatusApi(store, requests, writer, auditor).mount(router);
         new AuditEventApi(store, requests, auditor).mount(router);
+        new RemovalLogMaintenance(store, member.clock(), settings.bulkExport()).start();
         new BulkExportApi(member.self(), store, requests, new ExportService(store, auditor, member.clock()))
                 .mount(router);
         new GroupApi(store, requests, auditor).mount(router);

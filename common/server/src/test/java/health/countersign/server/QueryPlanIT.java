@@ -26,6 +26,8 @@ class QueryPlanIT extends MemberApiTestBase {
             // A few rows, or a few for each lane or amendment. An upgrade empties the table "reads".
             "reads",
             "tombstone_key",
+            "cursor_key",
+            "removal_log_state",
             "meta",
             "lanes",
             "epochs",

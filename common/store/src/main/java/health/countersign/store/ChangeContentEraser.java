@@ -4,6 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
+import health.countersign.store.bulk.RemovedResourceLog;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.FileDeletionCandidateTable;
 import health.countersign.store.erased.ErasedCopyTable;
@@ -111,6 +112,7 @@ public record ChangeContentEraser(SqlSession session) {
         List<StoredProposal> covered = changesWithContent(card, sections).stream()
                 .filter(stored -> erasures.cover(stored.header()))
                 .toList();
+        new RemovedResourceLog(session).addErased(card, covered);
         new ErasureTombstoneWriter(session).record(erasure, covered);
         deleteContent(card, sections, covered);
         for (Section section : sections) {
@@ -137,6 +139,7 @@ public record ChangeContentEraser(SqlSession session) {
                 .map(Proposal::id)
                 .collect(Collectors.toSet());
         ErasedCopy erasure = new ErasedCopy(card, last.position().seq());
+        new RemovedResourceLog(session).addErased(card, stored);
         new ErasedCopyTable(session).add(erasure, changes);
         new ErasureTombstoneWriter(session)
                 .recordOwnCopy(erasure, last.evidence().id(), stored);

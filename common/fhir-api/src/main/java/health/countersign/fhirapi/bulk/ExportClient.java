@@ -3,12 +3,15 @@ package health.countersign.fhirapi.bulk;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.SmartScope;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
+import health.countersign.store.bulk.RemovedResource;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The sender of a Bulk Data request.
@@ -32,6 +35,19 @@ public record ExportClient(Caller caller, OrganizationDataVisibility visibility)
             throw Problems.forbidden("A bulk export requires a token with a system scope, such as system/*.rs.");
         }
         return new ExportClient(system, visibility);
+    }
+
+    /** Returns whether every scope can be evaluated for a removed resource, of which only categories are retained. */
+    boolean hasOnlyCategoryLimits() {
+        String prefix = "category=";
+        return caller.resourceScopes(SmartScopeOperation.SEARCH).stream()
+                .map(SmartScope::query)
+                .filter(query -> !query.isEmpty())
+                .allMatch(query -> query.startsWith(prefix)
+                        && !query.contains("&")
+                        && Stream.of(query.substring(prefix.length()).split(",", -1))
+                                .map(token -> token.replaceFirst(".*(\\||%7[Cc])", ""))
+                                .allMatch(RemovedResource.CATEGORIES::contains));
     }
 
     ResourceAccessPolicy access(SqlSession session) {

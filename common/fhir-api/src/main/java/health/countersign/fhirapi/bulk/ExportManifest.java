@@ -36,8 +36,14 @@ public final class ExportManifest {
                 .put("request", baseUrl + "/" + job.kickOff().request())
                 .put("requiresAccessToken", true);
         ArrayNode output = manifest.putArray("output");
-        ArrayNode error = manifest.putArray("error");
-        files().forEach((name, type) -> (type.equals(ExportFileReader.OUTCOMES) ? error : output)
+        // A full export replaces the client's copy, so its manifest has no list of deletions.
+        ArrayNode deleted = ExportRequest.of(job).since() == ExportRequest.BEGINNING
+                ? manifest.arrayNode()
+                : manifest.putArray("deleted");
+        Map<String, ArrayNode> otherLists =
+                Map.of(DeletedFileReader.TYPE, deleted, ExportFileReader.OUTCOMES, manifest.putArray("error"));
+        files().forEach((name, type) -> otherLists
+                .getOrDefault(type, output)
                 .addObject()
                 .put("type", type)
                 .put("url", statusUrl(baseUrl, job.id()) + "/" + name));
@@ -52,6 +58,9 @@ public final class ExportManifest {
                 .forEach(type -> files.put(type + ".ndjson", type));
         if (job.kickOff().warnings().isPresent() || plan.warnings().isPresent() || plan.hasCardWarnings()) {
             files.put(ExportFileReader.OUTCOMES + ".ndjson", ExportFileReader.OUTCOMES);
+        }
+        if (plan.hasDeletions()) {
+            files.put("deleted.ndjson", DeletedFileReader.TYPE);
         }
         return files;
     }

@@ -16,15 +16,22 @@ import java.util.stream.Collectors;
  * @param providers for an export of patients, the global references of the directory entries to export
  * @param warnings an OperationOutcome about the gaps that concern no single card, as JSON
  * @param hasCardWarnings whether any card of the job has warnings
+ * @param hasDeletions whether the job has resources to report as deleted
  */
-record ExportPlan(Set<String> types, Set<String> providers, Optional<String> warnings, boolean hasCardWarnings) {
+record ExportPlan(
+        Set<String> types,
+        Set<String> providers,
+        Optional<String> warnings,
+        boolean hasCardWarnings,
+        boolean hasDeletions) {
     static ExportPlan parse(String json) {
         JsonNode tree = FhirJsonCodec.read(json.getBytes(StandardCharsets.UTF_8));
         return new ExportPlan(
                 strings(tree.path("types")),
                 strings(tree.path("providers")),
                 Optional.ofNullable(tree.path("warnings").textValue()),
-                tree.path("hasCardWarnings").booleanValue());
+                tree.path("hasCardWarnings").booleanValue(),
+                tree.path("hasDeletions").booleanValue());
     }
 
     private static Set<String> strings(JsonNode array) {
@@ -36,6 +43,8 @@ record ExportPlan(Set<String> types, Set<String> providers, Optional<String> war
         types.forEach(tree.putArray("types")::add);
         providers.forEach(tree.putArray("providers")::add);
         warnings.ifPresent(outcome -> tree.put("warnings", outcome));
-        return tree.put("hasCardWarnings", hasCardWarnings).toString();
+        return tree.put("hasCardWarnings", hasCardWarnings)
+                .put("hasDeletions", hasDeletions)
+                .toString();
     }
 }

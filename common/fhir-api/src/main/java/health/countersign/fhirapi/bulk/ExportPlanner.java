@@ -11,6 +11,7 @@ import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.bulk.ExportJob;
 import health.countersign.store.bulk.ExportJobTable;
 import health.countersign.store.bulk.ExportJobTable.ExportedCard;
+import health.countersign.store.bulk.RemovedResourceLog;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CardResourceScanner;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -48,6 +49,7 @@ final class ExportPlanner {
     private String lastCard = "";
     private boolean hasMoreCards = true;
     private boolean hasCardWarnings;
+    private boolean hasDeletions;
     private boolean hasDirectoryChanges;
     private int treatmentOnlyCards;
     private int examined;
@@ -68,6 +70,7 @@ final class ExportPlanner {
                         () -> store.read(this::nextCards).compose(this::save).map(saved -> hasMoreCards)))
                 .compose(v -> store.read(this::directories))
                 .compose(this::save)
+                .compose(v -> findDeletions())
                 .compose(v -> store.read(this::plan))
                 .compose(plan -> store.update(session -> new ExportJobTable(session).complete(job.id(), plan.json())));
     }
@@ -79,6 +82,18 @@ final class ExportPlanner {
                 .ifPresent(id -> members = new GroupCardFinder(session).cards(id, request.since(), job.started()));
         hasDirectoryChanges = new DirectoryRepository(new ResourceRepository(session))
                 .cards().stream().anyMatch(card -> new CardResourceScanner(session).hasChanged(card, request.since()));
+    }
+
+    /** Reads the {@code deleted} file up to its first line, to find out whether the manifest must list it. */
+    private Future<Void> findDeletions() {
+        if (request.since() == ExportRequest.BEGINNING) {
+            return Future.succeededFuture();
+        }
+        DeletedFileReader reader = new DeletedFileReader(client, job);
+        return SequentialFutures.repeat(() -> store.read(reader::next).map(chunk -> {
+            hasDeletions = chunk.ndjson().array().length > 0;
+            return !hasDeletions && !chunk.isLast();
+        }));
     }
 
     private Future<Void> save(List<ExportedCard> cards) {
@@ -108,8 +123,10 @@ final class ExportPlanner {
             if (selection.isTreatmentOnly(card)) {
                 treatmentOnlyCards += selection.access().lists(card) ? 1 : 0;
             } else if (request.isSystemLevel() || !card.isDirectory()) {
-                examine(selection, card, members.getOrDefault(lastCard, request.since()))
-                        .ifPresent(found::add);
+                long since = selection.hasAccessChanged(card)
+                        ? ExportRequest.BEGINNING
+                        : members.getOrDefault(lastCard, request.since());
+                examine(selection, card, since).ifPresent(found::add);
             }
         }
         return found;
@@ -198,7 +215,19 @@ final class ExportPlanner {
         if (treatmentOnlyCards > 0) {
             warnings.add(ExportWarnings.treatmentOnly(treatmentOnlyCards));
         }
-        return new ExportPlan(types, providers, ExportWarnings.outcome(warnings), hasCardWarnings);
+        if (request.since() != ExportRequest.BEGINNING && !knowsAllDeletions(session)) {
+            warnings.add(ExportWarnings.deletionsIncomplete());
+        }
+        return new ExportPlan(types, providers, ExportWarnings.outcome(warnings), hasCardWarnings, hasDeletions);
+    }
+
+    private boolean knowsAllDeletions(SqlSession session) {
+        long oldest = client.caller().requestTime().toEpochMilli() - RemovedResourceLog.RETENTION.toMillis();
+        return client.hasOnlyCategoryLimits()
+                && new RemovedResourceLog(session)
+                        .started()
+                        .filter(started -> request.since() >= Math.max(started, oldest))
+                        .isPresent();
     }
 
     private SearchWarningFinder warningFinder(ResourceAccessPolicy access) {

@@ -118,24 +118,28 @@ public final class ExportService {
     public Future<Void> download(ExportClient client, String id, String file, Function<byte[], Future<Void>> output) {
         return find(client, id)
                 .compose(job -> store.read(session -> open(session, client, job, file))
-                        .compose(reader -> SequentialFutures.repeat(() -> store.read(reader::next)
+                        .compose(reader -> SequentialFutures.repeat(() -> store.read(reader)
                                 .compose(chunk -> audit(client, job, chunk.unaudited())
                                         .compose(
                                                 v -> output.apply(chunk.ndjson().array()))
                                         .map(!chunk.isLast())))));
     }
 
-    private static ExportFileReader open(SqlSession session, ExportClient client, ExportJob job, String file) {
+    private static Function<SqlSession, ExportFileReader.Chunk> open(
+            SqlSession session, ExportClient client, ExportJob job, String file) {
         ExportPlan plan = job.plan().map(ExportPlan::parse).orElseThrow(Problems::notFound);
         String type = Optional.ofNullable(new ExportManifest(job, plan).files().get(file))
                 .orElseThrow(Problems::notFound);
         ResourceAccessPolicy access = client.access(session);
-        if (type.equals(ExportFileReader.OUTCOMES)) {
+        boolean isDeleted = type.equals(DeletedFileReader.TYPE);
+        if (isDeleted || type.equals(ExportFileReader.OUTCOMES)) {
             job.kickOff().types().forEach(access::require);
         } else {
             access.require(type);
         }
-        return new ExportFileReader(client, job, plan, type);
+        return isDeleted
+                ? new DeletedFileReader(client, job)::next
+                : new ExportFileReader(client, job, plan, type)::next;
     }
 
     private Future<Void> audit(ExportClient client, ExportJob job, Set<CardId> cards) {

@@ -22,6 +22,15 @@ final class ExportWarnings {
                         + " access is for treatment only. Number of such records: " + cards + ".");
     }
 
+    static SearchWarning deletionsIncomplete() {
+        return new SearchWarning(
+                "incomplete",
+                "deletions-incomplete",
+                "The list of deleted resources may be incomplete. Either _since is older than this service's record of"
+                        + " removals, or the token's scopes have search parameters that cannot be evaluated for an"
+                        + " erased resource. Replace your copy with a full export.");
+    }
+
     static SearchWarning attachmentMissing() {
         return new SearchWarning(
                 "incomplete",

@@ -1,13 +1,16 @@
 package health.countersign.fhirapi.group;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
 import health.countersign.fhir.search.DateInterval;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.bulk.GroupTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Finds the cards of the current members of a Group. */
@@ -22,8 +25,8 @@ public record GroupCardFinder(SqlSession session) {
 
     /**
      * Returns the ids of the members' cards, including linked cards. Each id maps to the earliest arrival time to
-     * export from the card. That is {@code since}, unless the member has joined since then: the client has not
-     * received any of a new member's data. All times are in epoch milliseconds.
+     * export from the card. That is {@code since}, unless the member has joined or been linked since then: the client
+     * has not received any of a new member's data. All times are in epoch milliseconds.
      *
      * @param now the time at which a membership must be in effect
      */
@@ -35,13 +38,21 @@ public record GroupCardFinder(SqlSession session) {
             long start = date(member.at("/period/start")).map(DateInterval::low).orElse(Long.MIN_VALUE);
             long end = date(member.at("/period/end")).map(DateInterval::high).orElse(Long.MAX_VALUE);
             if (!member.path("inactive").asBoolean() && start <= now && now < end) {
-                long from = Math.max(start, membership.added()) >= since ? Long.MIN_VALUE : since;
-                new LinkedCardFinder(session)
-                        .of(membership.member().card())
-                        .forEach(card -> cards.merge(card.value(), from, Math::min));
+                Set<CardId> linked =
+                        new LinkedCardFinder(session).of(membership.member().card());
+                boolean isNew = Math.max(start, membership.added()) >= since || mayBeNewlyLinked(linked, since);
+                linked.forEach(card -> cards.merge(card.value(), isNew ? Long.MIN_VALUE : since, Math::min));
             }
         }
         return cards;
+    }
+
+    /** A link is part of a Patient, so cards cannot have been linked unless one of their Patients has changed. */
+    private boolean mayBeNewlyLinked(Set<CardId> linked, long since) {
+        return linked.size() > 1
+                && linked.stream()
+                        .flatMap(card -> new ResourceRepository(session).ofCard(card, "Patient").stream())
+                        .anyMatch(patient -> patient.changed() >= since);
     }
 
     private static Optional<DateInterval> date(JsonNode value) {

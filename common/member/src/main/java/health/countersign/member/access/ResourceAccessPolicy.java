@@ -136,6 +136,11 @@ public final class ResourceAccessPolicy {
         return scopes.coversSome(type, card);
     }
 
+    /** Returns whether the scopes cover a resource with the given search values, regardless of any lock. */
+    public boolean isInScope(String type, CardId card, IndexedSearchValues values) {
+        return scopes.covers(type, card, () -> values);
+    }
+
     /** Returns whether the caller may access the current version of a resource. */
     public boolean allows(CurrentResourceVersion resource) {
         return scopes.covers(resource.type(), resource.card(), resource::search) && isVisible(resource);

@@ -7,6 +7,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.store.bulk.RemovedResourceLog;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.CommittedChangeTable;
@@ -85,8 +86,10 @@ record WithheldChangeApplier(LocalMember self, SqlSession session, Instant now) 
         for (String name : new EntryTable(session).currentOrdinals(card).keySet()) {
             if (replaced.contains(TouchKey.of(index.get().array(), name))) {
                 int slash = name.indexOf('/');
-                new RestrictedChangeTable(session)
-                        .withholdEntry(card, name.substring(0, slash), name.substring(slash + 1));
+                String type = name.substring(0, slash);
+                String id = name.substring(slash + 1);
+                new RemovedResourceLog(session).addWithheld(card, type, id);
+                new RestrictedChangeTable(session).withholdEntry(card, type, id);
             }
         }
     }

@@ -32,6 +32,10 @@ public record ChangeApplier(LocalMember self, SqlSession session) {
      * @param now the time at which the validity of consents is evaluated
      */
     public void apply(CommittedChange change, Instant now) {
+        new CardAccessChangeRecorder(self, session).around(change.evidence().header(), () -> store(change, now));
+    }
+
+    private void store(CommittedChange change, Instant now) {
         Proposal proposal = change.evidence().proposal();
         Header header = proposal.header();
         new CommittedChangeTable(session).add(change);

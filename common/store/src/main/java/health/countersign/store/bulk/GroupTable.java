@@ -59,6 +59,12 @@ public record GroupTable(SqlSession session) {
                 id);
     }
 
+    /** Returns the ids of the Groups that list a card's patient. */
+    List<String> idsWithMember(CardId card) {
+        return session.list(
+                "SELECT group_id FROM patient_group_members WHERE card = ?", row -> row.getString(1), card.value());
+    }
+
     /** Creates or replaces a Group, and returns it as stored. */
     public Group put(String id, String body, List<Member> members) {
         Map<Member, Long> added =

@@ -21,6 +21,7 @@ class ErasableTablesTest {
     private static final Set<String> WITHOUT_CONTENT = Set.of(
             Migrations.HISTORY,
             "answers",
+            "card_access_changes",
             "card_readers",
             "cards",
             "changes",
@@ -58,6 +59,7 @@ class ErasableTablesTest {
      */
     private static final Set<String> BESIDE_AUDIT_LOG = Set.of(
             Migrations.HISTORY,
+            "cursor_key",
             "erased_copies",
             "erased_copy_changes",
             "erasure_history",
@@ -65,6 +67,9 @@ class ErasableTablesTest {
             "patient_group_members",
             "patient_groups",
             "read_records",
+            "removal_log_state",
+            // Holds the encrypted ids of erased resources for a limited time, and only for bulk exports.
+            "removed_resources",
             "tombstone_key",
             "tombstones");
 

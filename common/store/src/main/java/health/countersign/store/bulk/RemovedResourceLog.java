@@ -1,0 +1,120 @@
+package health.countersign.store.bulk;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.platform.AesGcm;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.proposal.StoredProposal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Records the resources that an erasure or a label removes from the read model. It records nothing unless the bulk
+ * export is turned on. All times are in epoch milliseconds, and come from the same clock as arrival times.
+ */
+public record RemovedResourceLog(SqlSession session) {
+    /** How long a removal is retained. */
+    public static final Duration RETENTION = Duration.ofDays(90);
+
+    private static final int KEY_BYTES = 32;
+
+    /** Returns the time since which removals are recorded, or empty if they are not. */
+    public Optional<Long> started() {
+        return session.one("SELECT started FROM removal_log_state WHERE id = 1", row -> row.getLong(1));
+    }
+
+    /** Starts recording, unless it has already been started. */
+    public void start() {
+        update(
+                "INSERT INTO removal_log_state (id, secret) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                1,
+                Bytes.random(KEY_BYTES).array());
+    }
+
+    /** Stops recording, and deletes all removals and their key. */
+    public void stop() {
+        update("DELETE FROM removal_log_state WHERE id = 1");
+        deleteBefore(Long.MAX_VALUE);
+    }
+
+    /** Deletes the removals that were recorded before a time. */
+    public void deleteBefore(long time) {
+        update("DELETE FROM removed_resources WHERE removed < ?", time);
+    }
+
+    /** Records that the current resources of the given changes are about to be erased. */
+    public void addErased(CardId card, List<StoredProposal> changes) {
+        Set<Long> ordinals = changes.stream().map(StoredProposal::ord).collect(Collectors.toSet());
+        add(
+                card,
+                () -> new ResourceRepository(session)
+                        .ofCard(card).stream()
+                                .filter(resource ->
+                                        ordinals.contains(resource.version().ord())));
+    }
+
+    /** Records that an entry is about to be withheld from this organization. */
+    public void addWithheld(CardId card, String type, String id) {
+        add(card, () -> new ResourceRepository(session).onCard(card, Optional.of(type), id).stream());
+    }
+
+    private void add(CardId card, Supplier<Stream<CurrentResourceVersion>> resources) {
+        Optional<AesGcm> key = key();
+        if (key.isEmpty() || new CardAccessChangeTable(session).wasNeverExportable(card)) {
+            return;
+        }
+        Set<String> groups = new LinkedCardFinder(session)
+                .of(card).stream()
+                        .flatMap(linked -> new GroupTable(session).idsWithMember(linked).stream())
+                        .collect(Collectors.toSet());
+        session.updateAuditLog(
+                "INSERT INTO removed_resources (card, resource) VALUES (?, ?)",
+                resources
+                        .get()
+                        .map(resource -> RemovedResource.of(resource, groups).bytes())
+                        .map(plain -> new Object[] {card.value(), key.get().encrypt(plain, card.value())})
+                        .toList());
+    }
+
+    /** Returns up to {@code limit} cards with removals at or after a time, starting after the card id {@code after}. */
+    public List<CardId> cards(long since, String after, int limit) {
+        return session.list(
+                "SELECT DISTINCT card FROM removed_resources WHERE card > ? AND removed + 0 >= ? ORDER BY card LIMIT ?",
+                row -> new CardId(row.getString(1)),
+                after,
+                since,
+                limit);
+    }
+
+    /** Returns the resources that were removed from a card at or after a time. */
+    public List<RemovedResource> of(CardId card, long since) {
+        return key().stream()
+                .flatMap(key -> session
+                        .list(
+                                "SELECT resource FROM removed_resources WHERE card = ? AND removed >= ?",
+                                row -> row.getBytes(1),
+                                card.value(),
+                                since)
+                        .stream()
+                        .map(stored -> key.decrypt(stored, card.value())
+                                .orElseThrow(() -> new IllegalStateException("a row of removed_resources is damaged"))))
+                .map(RemovedResource::parse)
+                .toList();
+    }
+
+    private Optional<AesGcm> key() {
+        return session.one("SELECT secret FROM removal_log_state WHERE id = 1", row -> new AesGcm(row.getBytes(1)));
+    }
+
+    private void update(String sql, Object... arguments) {
+        session.updateAuditLog(sql, List.<Object[]>of(arguments));
+    }
+}
