@@ -72,13 +72,7 @@ record BilledVisitLookupApi(
      */
     private boolean canSearchLocally(SqlSession session, CardId card, Caller caller) {
         OrganizationId requester = caller.organization();
-        if (!self.shares(session, card, requester)) {
-            throw Problems.notFound();
-        }
-        if (!requester.equals(self.id())
-                && new PeerDisclosurePolicy(self, session, caller.requestTime()).isRestrictedFor(card, requester)) {
-            throw PeerDisclosurePolicy.restricted();
-        }
+        new PeerDisclosurePolicy(self, session, caller.requestTime()).requireShared(card, requester);
         if (!self.document().reads(requester, Section.MEDICAL)
                 && !self.document().writes(requester, Section.BILLING)) {
             throw Problems.forbidden("To search for visits, an organization must be allowed to write claims or to read"

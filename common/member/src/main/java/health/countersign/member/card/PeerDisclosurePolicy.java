@@ -7,6 +7,7 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.engine.SqlSession;
@@ -39,6 +40,26 @@ public record PeerDisclosurePolicy(LocalMember self, SqlSession session, Instant
     /** Returns whether the patient has excluded the organization from the card, or has opted out of sharing. */
     public boolean isRestrictedFor(CardId card, OrganizationId requester) {
         return CardRestrictions.forAuthor(session, card, now, Set.of()).applyTo(requester);
+    }
+
+    /**
+     * Checks that this organization may disclose data of a card to the requester.
+     *
+     * @throws ProblemException with status 403 if the patient has excluded the requester, or has opted out and the
+     *     requester is a party; with status 404 if the requester is not a party for any other reason
+     */
+    public void requireShared(CardId card, OrganizationId requester) {
+        boolean shares = self.shares(session, card, requester);
+        if (!requester.equals(self.id()) && self.visibleParties(session, card).isPresent()) {
+            // An exclusion is published in a header, so the error tells a removed party nothing new.
+            CardRestrictions restrictions = CardRestrictions.forAuthor(session, card, now, Set.of());
+            if (shares ? restrictions.applyTo(requester) : restrictions.excludes(requester)) {
+                throw restricted();
+            }
+        }
+        if (!shares) {
+            throw Problems.notFound();
+        }
     }
 
     /** Returns whether this organization's own copy of the card is locked. */

@@ -67,7 +67,7 @@ public final class CitationProofIssuer {
 
     /** Returns the committed version of the entry that a reference points to. */
     public EntryVersion find(CardId card, OrganizationId requester, FhirReference reference) {
-        requireParty(card, requester);
+        disclosure.requireShared(card, requester);
         reference
                 .type()
                 .filter(ResourceSectionTable.r4()::supports)
@@ -189,7 +189,7 @@ public final class CitationProofIssuer {
     }
 
     private Proposal proposal(CardId card, OrganizationId requester, ChangeId change) {
-        requireParty(card, requester);
+        disclosure.requireShared(card, requester);
         Proposal proposal = proposal(change)
                 .filter(found -> found.header().card().equals(card))
                 .orElseThrow(Problems::notFound);
@@ -221,15 +221,6 @@ public final class CitationProofIssuer {
 
     private boolean isEntitled(OrganizationId requester, Section section) {
         return self.document().reads(requester, section) || self.document().writes(requester, Section.BILLING);
-    }
-
-    private void requireParty(CardId card, OrganizationId requester) {
-        if (!self.shares(session, card, requester)) {
-            throw Problems.notFound();
-        }
-        if (!requester.equals(self.id()) && disclosure.isRestrictedFor(card, requester)) {
-            throw PeerDisclosurePolicy.restricted();
-        }
     }
 
     private static Problem notConfirmed() {

@@ -67,6 +67,17 @@ class RestrictedDisclosureTest extends RestrictionTestBase {
     }
 
     @Test
+    void excludedOfficeIsToldOfTheRestrictionAfterItsRemoval() {
+        open(A, B, BILLING);
+        ChangeId change = write(A, observation("o1", "final")).proposal().id();
+        write(A, RestrictionFixtures.exclusion("active", BILLING));
+        write(A, handover(A, true, A, B));
+
+        assertThat(cite(A, BILLING, change, DisclosableField.CODE)).isEqualTo("sharing-restricted");
+        assertThat(cite(A, CLINIC, change, DisclosableField.CODE)).isEqualTo("not-found");
+    }
+
+    @Test
     void visitSearchOmitsRestrictedVisitsAndExcludedRequesters() {
         open(A, B, BILLING);
         write(A, visit("e1"));
