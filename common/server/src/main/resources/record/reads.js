@@ -17,11 +17,13 @@ function purpose(text) {
   return [words.purposes[code] ?? code, ...reason].join(': ');
 }
 
+const isSearch = ({ action }) => action === 'emergency-search';
+
 /** One row for each person and purpose, the latest first. */
 export function readers(reads) {
   const rows = new Map();
   for (const each of reads) {
-    const key = JSON.stringify([each.organization, each.subject, each.actor, each.reason]);
+    const key = JSON.stringify([each.organization, each.subject, each.actor, each.reason, isSearch(each)]);
     const row = rows.get(key) ?? { ...each, times: 0 };
     rows.set(key, { ...row, times: row.times + 1, at: Math.max(row.at, each.at) });
   }
@@ -29,16 +31,25 @@ export function readers(reads) {
 }
 
 /** Entries of earlier releases have no action. They are all reads. */
-const isRead = ({ action = 'read' }) => ['read', 'emergency'].includes(action);
+const isRead = ({ action = 'read' }) => ['read', 'emergency', 'emergency-search'].includes(action);
+const isLogRequest = ({ action }) => action === 'log-request';
+const isWrite = (entry) => !isRead(entry) && !isLogRequest(entry);
 
 /** Marks what the patient, a guardian or the service itself did. */
 const marked = (who, { actor }) => (words.actors[actor] ? `${who} (${words.actors[actor]})` : who);
 
 const readersTable = (entries, who) => table([words.reader, words.times, words.last, words.purpose], readers(entries.filter(isRead)),
-  (each) => [marked(who(each), each), String(each.times), formatInstant(each.at), purpose(each.reason)], words.noReads, 10);
+  (each) => [marked(who(each), each), String(each.times), formatInstant(each.at), isSearch(each) ? words.emergencySearch(purpose(each.reason)) : purpose(each.reason)], words.noReads, 10);
 
-const writersTable = (entries, who) => table([words.reader, words.action, words.when], entries.filter((each) => !isRead(each)).sort((one, other) => other.at - one.at),
+const writersTable = (entries, who) => table([words.reader, words.action, words.when], entries.filter(isWrite).sort((one, other) => other.at - one.at),
   (each) => [marked(who(each), each), words.actions[each.action] ?? each.action, formatInstant(each.at)], words.noReads, 10);
+
+/** Lists each request for the log with its time, so that the patient can recognize one that she did not cause. */
+function logRequests(entries, who) {
+  const requests = entries.filter(isLogRequest).sort((one, other) => other.at - one.at);
+  return requests.length === 0 ? [] : [el('details', {}, el('summary', {}, words.logRequests), quiet(words.logRequestsHint),
+    table([words.logRequester, words.when], requests, (each) => [marked(who(each), each), formatInstant(each.at)], words.noReads, 10))];
+}
 
 const localLog = oncePerView(async (view) => (await Promise.all(view.record.cards.map((card) => view.server.ask(`/v1/cards/${card.card}/reads?writes=true`))))
   .flatMap((each) => each.reads));
@@ -46,7 +57,7 @@ const localLog = oncePerView(async (view) => (await Promise.all(view.record.card
 function here(view) {
   const who = (each) => `${view.isPatient && each.subject === view.claims.sub ? words.you : each.subject}, ${view.consortium.name(each.organization)}`;
   return [
-    part(words.reads, later(() => localLog(view), (entries) => readersTable(entries, who))),
+    part(words.reads, later(() => localLog(view), (entries) => [readersTable(entries, who), logRequests(entries, who)].flat())),
     part(words.writes, later(() => localLog(view), (entries) => writersTable(entries, who))),
   ];
 }
@@ -61,7 +72,7 @@ function at(view, organization, cards) {
   return later(() => Promise.all(cards.map(ask)).catch(silent), (answers) => {
     const earlier = answers.reduce((sum, each) => sum + each.earlier, 0);
     const reads = answers.flatMap((each) => each.reads).map((each) => ({ ...each, reason: each.purpose }));
-    return [readersTable(reads, who), reads.every(isRead) ? [] : writersTable(reads, who), earlier ? quiet(words.earlierReads(earlier)) : ''].flat();
+    return [readersTable(reads, who), reads.some(isWrite) ? writersTable(reads, who) : [], logRequests(reads, who), earlier ? quiet(words.earlierReads(earlier)) : ''].flat();
   });
 }
 

@@ -27,7 +27,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -39,7 +38,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The endpoints that list receivables and unbilled visits across patients, as pages of JSON or as one CSV file. */
-record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clock, AccessAuditor auditor) {
+record BillingReportApi(LocalMember self, StoreExecutor store, AccessAuditor auditor) {
     private static final int MAX_CARDS_PER_PAGE = 500;
     private static final int DEFAULT_DUE_DAYS = 30;
 
@@ -47,7 +46,7 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
 
     /**
      * Finds the cards that can have rows in a report, in ascending order. It must skip the cards that are hidden from
-     * the caller, because the cursor of the next page names one of its cards.
+     * the caller, because the number and the length of the pages would reveal them.
      */
     private interface CardSource {
         List<CardId> next(BillingReport report, Optional<CardId> after, int limit);
@@ -107,7 +106,7 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
         Optional<String> patient =
                 RequestParameterParser.matching(context, "patient", "the id of a Patient", "[A-Za-z0-9.-]{1,64}");
         int limit = RequestParameterParser.limit(context);
-        LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+        LocalDate today = LocalDate.ofInstant(caller.requestTime(), ZoneOffset.UTC);
         Function<Optional<CardId>, Future<Page>> pages = after -> store.read(session -> {
                     BillingReport report = new BillingReport(self, new CardReadPolicy(caller).entries(session), today);
                     return page(
@@ -117,16 +116,26 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
                 })
                 .compose(page -> auditor.record(caller, page.cards(), "billing report " + name, purpose)
                         .map(page));
-        Optional<CardId> after = RequestParameterParser.after(context);
+        CardCursorCodec.open(store, name)
+                .compose(cursors -> send(context, name, columns, cursors, pages))
+                .onFailure(context::fail);
+    }
+
+    private static Future<Void> send(
+            RoutingContext context,
+            String name,
+            List<String> columns,
+            CardCursorCodec cursors,
+            Function<Optional<CardId>, Future<Page>> pages) {
+        Optional<CardId> after = RequestParameterParser.parameter(
+                context, "after", "the 'next' value from a previous page", cursors::decode);
         if (RequestParameterParser.matching(context, "format", "json or csv", "json|csv")
                 .equals(Optional.of("csv"))) {
             SpreadsheetCsv csv = new SpreadsheetCsv(columns);
             StreamedResponse response = new StreamedResponse(context, csvHead(name)).add(Buffer.buffer(csv.header()));
-            response.end(Future.future(done -> stream(response, csv, pages, after, done)))
-                    .onFailure(context::fail);
-        } else {
-            pages.apply(after).compose(page -> json(name, page).send(context)).onFailure(context::fail);
+            return response.end(Future.future(done -> stream(response, csv, pages, after, done)));
         }
+        return pages.apply(after).compose(page -> json(name, page, cursors).send(context));
     }
 
     /** Returns the next cards to examine: from the source, or the patient's card and its linked cards. */
@@ -166,10 +175,10 @@ record BillingReportApi(LocalMember self, StoreExecutor store, InstantSource clo
         return new Page(rows, disclosed, hasMore ? Optional.of(cards.get(read - 1)) : Optional.empty());
     }
 
-    private static ApiResponse json(String name, Page page) {
+    private static ApiResponse json(String name, Page page, CardCursorCodec cursors) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.putArray(name).addAll(page.rows());
-        page.next().ifPresent(next -> body.put("next", next.value()));
+        page.next().ifPresent(next -> body.put("next", cursors.encode(next)));
         return ReadApi.json(body);
     }
 

@@ -17,12 +17,11 @@ import health.countersign.store.ledger.LockedCardFinder;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
 /** Handles {@code GET /v1/cards/{card}/emergencies}, which lists who opened a card in an emergency, and why. */
-record CardEmergenciesApi(LocalMember self, StoreExecutor store, InstantSource clock, AccessAuditor auditor) {
+record CardEmergenciesApi(LocalMember self, StoreExecutor store, AccessAuditor auditor) {
 
     void mount(Router router) {
         router.get("/v1/cards/:card/emergencies").handler(this::list);
@@ -45,7 +44,7 @@ record CardEmergenciesApi(LocalMember self, StoreExecutor store, InstantSource c
         if (self.visibleParties(session, card).isEmpty()) {
             throw Problems.notFound();
         }
-        Instant now = clock.instant();
+        Instant now = access.caller().requestTime();
         boolean all = access.isPatient()
                 || new LockedCardFinder(session, self.id(), now).of(card).isEmpty();
         return new CardEmergencyFinder(self, session)

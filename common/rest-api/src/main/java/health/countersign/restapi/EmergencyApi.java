@@ -40,7 +40,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,7 +52,6 @@ record EmergencyApi(
         LocalMember self,
         StoreExecutor store,
         Submitter submitter,
-        InstantSource clock,
         RemoteEmergencyAccessClient remote,
         AccessAuditor auditor,
         EmergencyCallerPolicy callers) {
@@ -70,7 +68,8 @@ record EmergencyApi(
             BearerAuthHandler.requirePerson(context);
         }
         JsonBodyParser.fields(context)
-                .map(fields -> new EmergencyAccessGrant(caller.organization(), reason(fields, strict), clock.instant()))
+                .map(fields ->
+                        new EmergencyAccessGrant(caller.organization(), reason(fields, strict), caller.requestTime()))
                 .compose(emergency -> admit(context, caller, card, emergency)
                         .compose(writers -> writers.contains(self.id())
                                 ? write(card, emergency, RequestSpan.of(context))
@@ -117,7 +116,7 @@ record EmergencyApi(
         boolean isOwn = callers.isOwn(caller);
         return store.read(session -> {
                     EmergencyRateLimit limit = new EmergencyRateLimit(
-                            new EmergencyRequestLog(session, caller.organization()), clock.instant());
+                            new EmergencyRequestLog(session, caller.organization()), caller.requestTime());
                     return isOwn ? limit.delay(caller.subject(), card) : limit.organizationDelay(card);
                 })
                 .compose(delay -> delay.isEmpty()
@@ -165,7 +164,7 @@ record EmergencyApi(
                             + " enforce Consents. To enable enforcement, give every member read access to"
                             + " the consent section.");
         }
-        PeerDisclosurePolicy disclosure = new PeerDisclosurePolicy(self, session, clock.instant());
+        PeerDisclosurePolicy disclosure = new PeerDisclosurePolicy(self, session, caller.requestTime());
         if (disclosure.isRestrictedFor(card, caller.organization())) {
             throw PeerDisclosurePolicy.restricted();
         }

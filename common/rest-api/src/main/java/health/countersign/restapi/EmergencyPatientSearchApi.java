@@ -1,5 +1,6 @@
 package health.countersign.restapi;
 
+import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
@@ -17,14 +18,19 @@ import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.store.audit.AuditAction;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Handles {@code POST /v1/patient-queries}, which finds a patient's cards in an emergency. A clinician calls their own
@@ -45,7 +51,6 @@ final class EmergencyPatientSearchApi {
     private final StoreExecutor store;
     private final PatientQueryClient client;
     private final AccessAuditor auditor;
-    private final InstantSource clock;
     private final EmergencyCallerPolicy callers;
     private final QueryRateLimiter organizations;
     private final QueryRateLimiter users;
@@ -61,7 +66,6 @@ final class EmergencyPatientSearchApi {
         this.store = store;
         this.client = client;
         this.auditor = auditor;
-        this.clock = clock;
         this.callers = callers;
         this.organizations = new QueryRateLimiter(MAX_QUERIES_PER_ORGANIZATION, WINDOW, clock);
         this.users = new QueryRateLimiter(MAX_QUERIES_PER_USER, WINDOW, clock);
@@ -83,12 +87,7 @@ final class EmergencyPatientSearchApi {
             throw tooManyQueries(context, wait.get());
         }
         search(query, caller, ReadModelReadyGate.isBehind(context), Cancellation.of(context))
-                .compose(result -> auditor.record(
-                                caller,
-                                result.cards(),
-                                "patient query",
-                                Optional.of(EmergencyReason.PURPOSE_PREFIX + query.reason()))
-                        .map(own ? result.toClinician() : result.toService()))
+                .map(result -> own ? result.toClinician() : result.toService())
                 .compose(response -> ApiResponse.json(200, response.toBuffer()).send(context))
                 .onFailure(context::fail);
     }
@@ -99,15 +98,37 @@ final class EmergencyPatientSearchApi {
         return store.read(
                         cancellation,
                         session -> query.run(
-                                new PeerDisclosurePolicy(self, session, clock.instant()), caller.organization()))
-                .compose(local -> client.ask(members, query).map(remote -> {
-                    List<PatientQueryResult> results = new ArrayList<>(List.of(local));
+                                new PeerDisclosurePolicy(self, session, caller.requestTime()), caller.organization()))
+                .compose(local -> client.ask(members, query).compose(remote -> {
+                    List<PatientQueryResult> results = new ArrayList<>(List.of(local.result()));
                     results.addAll(remote);
                     if (behind) {
                         results.add(PatientQueryResult.unanswered(self.id()));
                     }
-                    return PatientQueryResult.combine(results);
+                    PatientQueryResult result = PatientQueryResult.combine(results);
+                    return audit(caller, query, local.people(), result).map(result);
                 }));
+    }
+
+    /**
+     * Records a search in the audit log of every patient who matches, even if the response does not name the patient.
+     * If several people match, the reason can describe another one of them, so their logs get only the purpose code.
+     */
+    private Future<Void> audit(
+            Caller caller, PatientQuery query, List<List<CardId>> people, PatientQueryResult result) {
+        Set<CardId> cards = new LinkedHashSet<>(result.cards());
+        people.forEach(cards::addAll);
+        boolean isOnePerson = !result.ambiguous()
+                && people.size() <= 1
+                && (result.cards().isEmpty()
+                        || people.stream().noneMatch(person -> Collections.disjoint(person, result.cards())));
+        String reason = EmergencyReason.PURPOSE_PREFIX + query.reason();
+        if (isOnePerson || cards.isEmpty()) {
+            return auditor.record(caller, cards, AuditAction.PATIENT_QUERY, Optional.of(reason));
+        }
+        return auditor.record(caller, List.of(), AuditAction.PATIENT_QUERY, Optional.of(reason))
+                .compose(v -> auditor.record(
+                        caller, cards, AuditAction.PATIENT_QUERY, Optional.of(PurposeOfUseParser.code(reason))));
     }
 
     /**

@@ -91,14 +91,13 @@ public record MemberApiRouter(
         new LedgerCopyApi(self, store).mount(router);
         new ErasureApi(self, store, pipeline.submitter(), clock, reports, auditor).mount(router);
         EmergencyCallerPolicy callers = new EmergencyCallerPolicy(self, context.privacy());
-        new EmergencyApi(self, store, pipeline.submitter(), clock, remote.emergencies(), auditor, callers)
-                .mount(router);
+        new EmergencyApi(self, store, pipeline.submitter(), remote.emergencies(), auditor, callers).mount(router);
         new EmergencyPatientSearchApi(self, store, remote.patientQueries(), auditor, clock, callers).mount(router);
-        new CardEmergenciesApi(self, store, clock, auditor).mount(router);
+        new CardEmergenciesApi(self, store, auditor).mount(router);
         new EmergencyReviewApi(self, store, auditor).mount(router);
         new OwnCopyErasureApi(self, store, clock, auditor).mount(router);
         new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor).mount(router);
-        new BillingReportApi(self, store, clock, auditor).mount(router);
+        new BillingReportApi(self, store, auditor).mount(router);
         new FailedChangesApi(self, store, reports, auditor).mount(router);
         new GatewayMessagesApi(self, gateway).mount(router);
         new PeerAttachmentDownloadApi(self, store, context.files()).mount(router);

@@ -150,7 +150,8 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
             CardId card, OrganizationId service, RedactedAccessLogPage.Page page, RedactedAccessLogPage reads) {
         RedactedAccessLogPage.Page next =
                 new RedactedAccessLogPage.Page(Optional.of(reads.earlier()), page.limit(), page.withWrites());
-        ApiResponse response = ReadApi.json(reads.json(service, self.document()));
+        ApiResponse response =
+                ReadApi.json(reads.json(service, self.document()).put(RedactedAccessLogPage.MARKS_LOG_REQUESTS, true));
         return reads.earlier() == 0
                 ? response
                 : response.with(

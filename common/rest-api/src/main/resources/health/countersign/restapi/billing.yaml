@@ -8,7 +8,7 @@ Receivables:
   type: object
   required: [receivables]
   properties:
-    next: {$ref: "#/components/schemas/CardId"}
+    next: {type: string, description: An opaque cursor. Send it as `after` to get the next page.}
     receivables:
       type: array
       items:
@@ -47,7 +47,7 @@ UnbilledVisits:
   type: object
   required: [visits]
   properties:
-    next: {$ref: "#/components/schemas/CardId"}
+    next: {type: string, description: An opaque cursor. Send it as `after` to get the next page.}
     visits:
       type: array
       items:

@@ -212,7 +212,7 @@ paths:
         - name: after
           in: query
           description: The value of `next` from the previous page.
-          schema: {$ref: "#/components/schemas/CardId"}
+          schema: {type: string}
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Purpose"
       responses:
@@ -252,7 +252,7 @@ paths:
         - name: after
           in: query
           description: The value of `next` from the previous page.
-          schema: {$ref: "#/components/schemas/CardId"}
+          schema: {type: string}
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Purpose"
       responses:
@@ -1443,8 +1443,8 @@ paths:
         - name: writes
           in: query
           description: |
-            Also returns writes, and adds `action` and `actor` to each entry. An organization that runs an older release
-            returns only reads, without these fields.
+            Also returns writes and requests for the log, and adds `action` and `actor` to each entry. An organization
+            that runs an older release returns only reads, without these fields.
           schema: {type: boolean, default: false}
         - name: earlier
           in: query

@@ -238,7 +238,7 @@ ReadList:
           action:
             description: The kind of action.
             type: string
-            enum: [read, write, consent, link, handover, erasure, emergency]
+            enum: [read, write, consent, link, handover, erasure, emergency, emergency-search, log-request]
           actor:
             description: The capacity in which the subject acted. Entries that an earlier release wrote do not have it.
             type: string
@@ -259,6 +259,9 @@ NamelessReads:
   type: object
   required: [organization, reads, earlier]
   properties:
+    marksLogRequests:
+      description: Shows other services that requests for this log are not reported as reads. Older releases omit it.
+      type: boolean
     organization:
       description: The organization at whose service the card was read.
       $ref: "#/components/schemas/OrganizationId"
@@ -277,7 +280,7 @@ NamelessReads:
           action:
             description: The kind of action.
             type: string
-            enum: [read, write, consent, link, handover, erasure, emergency]
+            enum: [read, write, consent, link, handover, erasure, emergency, emergency-search, log-request]
           actor:
             description: The capacity in which the subject acted. Entries that an earlier release wrote do not have it.
             type: string

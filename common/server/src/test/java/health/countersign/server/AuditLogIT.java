@@ -198,8 +198,9 @@ class AuditLogIT extends MemberApiTestBase {
         JsonObject onlyReads =
                 expect(200, getWith(patientToken, path + "/reads/" + B)).bodyAsJsonObject();
         assertThat(texts(all.getJsonArray("reads"), "action")).contains("read").containsOnlyOnce("write");
-        // The second response lacks the write, but has the first request.
-        assertThat(onlyReads.getJsonArray("reads")).hasSameSizeAs(all.getJsonArray("reads"));
+        // The second response lacks both the write and the first request.
+        assertThat(onlyReads.getJsonArray("reads"))
+                .hasSize(all.getJsonArray("reads").size() - 1);
         expect(404, getWith(consortium.patientToken(A, "stranger"), path + "/holders"));
     }
 

@@ -1,5 +1,6 @@
 package health.countersign.server;
 
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -137,6 +138,13 @@ class EmergencyAccessIT extends MemberApiTestBase {
                         .bodyAsString())
                 .contains("sharing-restricted");
         awaitQueryResult(query, "no-match");
+        int logged = reads(PARTY, hidden).size();
+        awaitQueryResult(query, "no-match");
+
+        assertThat(objects(reads(PARTY, hidden)).stream().skip(logged))
+                .as("the patient sees the search that did not find her")
+                .anyMatch(read -> read.getString("action").equals("emergency-search")
+                        && read.getString("organization").equals(CLINIC));
     }
 
     /** Repeats a patient query slowly, because faster polling would exhaust the rate limit for such queries. */

@@ -139,13 +139,17 @@ class PatientMatchingIT extends MemberApiTestBase {
     @Test
     void namesakesAtDifferentMembersAreAmbiguous() {
         JsonObject man = person("Anselm", "Whitlock", "1990-12-03");
-        open(A, man, A, B, "insurer");
-        open(CLINIC, man, CLINIC, B, "insurer");
+        String first = open(A, man, A, B, "insurer");
+        String second = open(CLINIC, man, CLINIC, B, "insurer");
 
         JsonObject found = queryPatient(CLINIC, man);
 
         assertThat(found.getString("outcome")).isEqualTo("ambiguous");
         assertThat(found.containsKey("card")).isFalse();
+        assertThat(reads(A, first).encode()).contains("emergency-search", CLINIC, "ETREAT");
+        assertThat(reads(CLINIC, second).encode())
+                .contains("emergency-search", "ETREAT")
+                .doesNotContain("unconscious", first);
     }
 
     @Test

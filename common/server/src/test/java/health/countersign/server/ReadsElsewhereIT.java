@@ -66,8 +66,12 @@ class ReadsElsewhereIT extends MemberApiTestBase {
         assertThat(reads(response)).containsExactly("clinic [\"medical\"] ETREAT");
         assertThat(response.bodyAsString()).doesNotContain("test", "Miller");
         assertThat(reads(getAuditLog(card, "clinic")))
-                .as("that her hospital asked is a read, too")
-                .containsExactly("hospital-b [\"medical\"] PATRQT", "clinic [\"medical\"] ETREAT");
+                .as("her own look at the log is not a read")
+                .containsExactly("clinic [\"medical\"] ETREAT");
+        assertThat(objects(expect(200, getAuditLog(card, "clinic?writes=true")).bodyAsJsonObject(), "/reads"))
+                .filteredOn(read -> read.getString("organization").equals("hospital-b"))
+                .extracting(read -> read.getString("action"))
+                .containsExactly("log-request", "log-request");
         assertThat(reads(getAuditLog(card, "insurer"))).isEmpty();
         assertThat(reads(getAuditLog(card, "hospital-b"))).contains("hospital-b [\"medical\"] null");
     }

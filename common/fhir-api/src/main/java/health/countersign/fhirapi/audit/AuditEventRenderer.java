@@ -61,7 +61,7 @@ public final class AuditEventRenderer {
             case READ -> "R";
             case WRITE, CONSENT, LINK, HANDOVER -> "U";
             case ERASURE -> "D";
-            case EMERGENCY -> "E";
+            case EMERGENCY, EMERGENCY_SEARCH, LOG_REQUEST -> "E";
         };
     }
 

@@ -8,6 +8,7 @@ import health.countersign.json.StrictJson;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
 import health.countersign.platform.client.BoundedHttpClient.Reply;
+import health.countersign.store.audit.AuditAction;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;
@@ -18,9 +19,6 @@ import java.util.Optional;
  * behalf of the patient.
  */
 public final class RemoteAuditLogClient {
-    /** The HL7 PurposeOfUse code for a patient's request. */
-    private static final String PATIENT_REQUEST = "PATRQT";
-
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(1_000_000);
 
     private final Optional<CrossOrganizationHttpClient> client;
@@ -45,19 +43,22 @@ public final class RemoteAuditLogClient {
         String path = "/v1/cards/%s/reads/%s?%s".formatted(card.value(), service.value(), page.query());
         return client.filter(outboundClient -> outboundClient.hasEndpoint(service))
                 .map(outboundClient -> outboundClient
-                        .get(service, path, Map.of("x-purpose-of-use", PATIENT_REQUEST))
-                        .compose(RemoteAuditLogClient::read))
+                        .get(service, path, Map.of("x-purpose-of-use", AuditAction.PATIENT_REQUEST))
+                        .compose(reply -> read(reply, service, page.withWrites())))
                 .orElseGet(() ->
                         Future.failedFuture("the organization's service is not listed in 'auth.outbound.services'"));
     }
 
-    private static Future<RedactedAccessLogPage> read(Reply reply) {
+    private static Future<RedactedAccessLogPage> read(Reply reply, OrganizationId service, boolean withWrites) {
         if (reply.status() != 200) {
             return Future.failedFuture("the organization's service returned HTTP status " + reply.status());
         }
         try {
-            return Future.succeededFuture(
-                    RedactedAccessLogPage.of(StrictJson.read(reply.body().getBytes(), LIMITS)));
+            Object tree = StrictJson.read(reply.body().getBytes(), LIMITS);
+            RedactedAccessLogPage page = RedactedAccessLogPage.of(tree);
+            boolean isMarked =
+                    tree instanceof Map<?, ?> fields && fields.containsKey(RedactedAccessLogPage.MARKS_LOG_REQUESTS);
+            return Future.succeededFuture(isMarked ? page : page.withLogRequestsMarked(service, withWrites));
         } catch (MalformedJsonException | IllegalArgumentException e) {
             return Future.failedFuture(
                     "the organization's service returned a malformed audit log page: " + e.getMessage());

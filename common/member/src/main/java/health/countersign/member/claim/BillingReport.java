@@ -64,7 +64,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
     public List<CardId> cardsWithClaims(Optional<CardId> after, int limit) {
         return FilteredPager.fill(
                 last -> new ResourceRepository(access.session()).cardsWithClaims(last, limit),
-                card -> access.allowsAll("Claim", card) || hasReadable(card, "Claim"),
+                this::hasListableClaim,
                 after,
                 limit);
     }
@@ -77,6 +77,15 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                         || hasReadable(card, "Encounter"),
                 after,
                 limit);
+    }
+
+    private boolean hasListableClaim(CardId card) {
+        if (!new PayerAudience(self.epoch()).readsOnlyOwnClaims(self.id())) {
+            return access.allowsAll("Claim", card) || hasReadable(card, "Claim");
+        }
+        ResourceRepository resources = new ResourceRepository(access.session());
+        return resources.ofCard(card, "Claim").stream()
+                .anyMatch(claim -> access.allows(claim) && !isForOtherInsurer(card, resources.tree(claim)));
     }
 
     private boolean hasReadable(CardId card, String type) {

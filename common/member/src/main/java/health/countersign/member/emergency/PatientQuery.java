@@ -69,18 +69,28 @@ public record PatientQuery(JsonNode patient, String reason) {
     }
 
     /**
-     * Searches this organization's read model. A person is treated as unknown if a restriction on one of the person's
-     * cards applies to the requester, or if this organization's copy of the matching card is locked.
+     * The outcome of a search in this organization's read model.
+     *
+     * @param result the matches that the requester may learn of
+     * @param people the cards of each matching person, including the people who are withheld from the requester
      */
-    public PatientQueryResult run(PeerDisclosurePolicy policy, OrganizationId requester) {
-        return PatientQueryResult.combine(new PersonMatchFinder(policy.session())
+    public record LocalSearch(PatientQueryResult result, List<List<CardId>> people) {}
+
+    /**
+     * Searches this organization's read model. A person is withheld from the result if a restriction on one of the
+     * person's cards applies to the requester, or if this organization's copy of the matching card is locked.
+     */
+    public LocalSearch run(PeerDisclosurePolicy policy, OrganizationId requester) {
+        List<Person> people = new PersonMatchFinder(policy.session())
                 .find(NormalizedPatientProfile.of(patient)).stream()
                         .filter(person -> isClose(person.match()))
-                        .filter(person -> !policy.isLocked(person.patient().card()))
-                        .filter(person ->
-                                cards(person).stream().noneMatch(card -> policy.isRestrictedFor(card, requester)))
-                        .map(person -> PatientQueryResult.match(cards(person)))
-                        .toList());
+                        .toList();
+        PatientQueryResult result = PatientQueryResult.combine(people.stream()
+                .filter(person -> !policy.isLocked(person.patient().card()))
+                .filter(person -> cards(person).stream().noneMatch(card -> policy.isRestrictedFor(card, requester)))
+                .map(person -> PatientQueryResult.match(cards(person)))
+                .toList());
+        return new LocalSearch(result, people.stream().map(PatientQuery::cards).toList());
     }
 
     /**

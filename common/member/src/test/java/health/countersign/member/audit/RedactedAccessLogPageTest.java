@@ -6,6 +6,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.audit.RedactedAccessLogPage.Page;
+import health.countersign.store.audit.AuditActor;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import io.vertx.core.json.JsonObject;
@@ -70,6 +71,30 @@ class RedactedAccessLogPageTest extends InMemoryConsortiumTestBase {
         } while (earlier.get() > 0);
 
         assertThat(seen).containsExactly(7L, 6L, 5L, 4L, 3L, 2L, 1L);
+    }
+
+    @Test
+    void requestsForTheLogAreNotReadsButRemainVisible() {
+        OrganizationId self = hospital.self().id();
+        OrganizationId peer = new OrganizationId("clinic");
+        Optional<AuditActor> patient = Optional.of(AuditActor.PATIENT);
+        hospital.run(session -> new AuditLogTable(session)
+                .add(List.of(
+                        new AccessEvent(1, peer, "service", card, "reads", Optional.of("PATRQT")),
+                        new AccessEvent(2, self, "p1", card, "reads at clinic"),
+                        new AccessEvent(3, self, "p1", card, "holders", Optional.empty(), patient),
+                        new AccessEvent(4, self, "officer", card, "reads"),
+                        new AccessEvent(5, peer, "service", card, "citation 1", Optional.of("PATRQT")))));
+
+        RedactedAccessLogPage all =
+                hospital.read(session -> RedactedAccessLogPage.of(session, card, new Page(Optional.empty(), 10, true)));
+
+        assertThat(page(Optional.empty(), 10).reads())
+                .extracting(RedactedAccessRecord::at)
+                .containsExactly(5L, 4L);
+        assertThat(all.reads())
+                .extracting(read -> read.action().orElseThrow().wire())
+                .containsExactly("read", "read", "log-request", "log-request", "log-request");
     }
 
     @Test

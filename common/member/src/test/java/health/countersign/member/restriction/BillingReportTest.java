@@ -92,6 +92,18 @@ class BillingReportTest extends ClaimTestBase {
     }
 
     @Test
+    void insurersPagesSkipACardThatHasOnlyAnotherPayersClaims() {
+        open(A, B, OFFICE, INSURER, SECOND);
+        consortium.useLegacyPrivacy(OFFICE);
+        write(OFFICE, bill("c1", INSURER));
+
+        assertThat(query(INSURER, report -> report.cardsWithClaims(Optional.empty(), 10)))
+                .containsExactly(card);
+        assertThat(query(SECOND, report -> report.cardsWithClaims(Optional.empty(), 10)))
+                .isEmpty();
+    }
+
+    @Test
     void readerByConsentGetsNoWrongStateWhileItLacksKeys() {
         open(A, B, OFFICE, INSURER);
         write(OFFICE, bill("c1", INSURER));

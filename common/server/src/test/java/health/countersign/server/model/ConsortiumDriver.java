@@ -213,7 +213,11 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
 
     Caller patient(String organization, String patientId) {
         return new Caller(
-                new OrganizationId(organization), Set.of("patient/*.read"), "patient", Optional.of(patientId), Instant.now());
+                new OrganizationId(organization),
+                Set.of("patient/*.read"),
+                "patient",
+                Optional.of(patientId),
+                Instant.now());
     }
 
     Caller guardian(String organization, String patientId) {
@@ -223,7 +227,8 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 GUARDIAN,
                 Optional.empty(),
                 Optional.of(Set.of(patientId)),
-                false, Instant.now());
+                false,
+                Instant.now());
     }
 
     SearchResult search(Caller caller, String type, Map<String, String> parameters) {
@@ -238,7 +243,8 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
         SearchQuery query = new SearchQuery.Parser(type, false).read(all.entrySet());
         FhirReader.Page page = node.read(session -> new FhirReader(
                         session,
-                        ResourceAccessPolicy.of(new ResourceRepository(session), caller.at(now), SmartScopeOperation.SEARCH),
+                        ResourceAccessPolicy.of(
+                                new ResourceRepository(session), caller.at(now), SmartScopeOperation.SEARCH),
                         OrganizationDataVisibility.of(node.self(), false),
                         BASE_URL)
                 .search(query));

@@ -1,7 +1,9 @@
 package health.countersign.store.audit;
 
+import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -15,7 +17,21 @@ public enum AuditAction {
     LINK,
     HANDOVER,
     ERASURE,
-    EMERGENCY;
+    EMERGENCY,
+    /** An emergency search that matched the patient. It discloses at most the id of the card. */
+    EMERGENCY_SEARCH,
+    /** A request for the audit log by the patient or in her name. It discloses no entry of the card. */
+    LOG_REQUEST;
+
+    /** The description of the entry for an emergency search. */
+    public static final String PATIENT_QUERY = "patient query";
+
+    /** The HL7 PurposeOfUse code for a request by the patient. */
+    public static final String PATIENT_REQUEST = "PATRQT";
+
+    /** The SQL condition that selects the same entries as {@link #isLogRequest}. */
+    static final String IS_LOG_REQUEST = "(what LIKE 'reads at %' OR (what IN ('reads', 'holders')"
+            + " AND (COALESCE(actor, '') = 'patient' OR substr(COALESCE(reason, '') || ':', 1, 7) = 'PATRQT:')))";
 
     /** The description of the entry for a user who dismisses notices about entries that an import did not store. */
     public static final String GAP_DISMISSAL = "import gap dismissal";
@@ -26,8 +42,15 @@ public enum AuditAction {
     /** The actions that record a submitted change. Their descriptions have the form {@code <action> <change>}. */
     static final List<AuditAction> SUBMISSIONS = List.of(WRITE, CONSENT, LINK, HANDOVER);
 
-    /** Returns the action of the entry with the given description. */
-    static AuditAction of(String what) {
+    /** Returns the action of an entry. */
+    static AuditAction of(AccessEvent entry) {
+        String what = entry.what();
+        if (isLogRequest(entry)) {
+            return LOG_REQUEST;
+        }
+        if (what.equals(PATIENT_QUERY)) {
+            return EMERGENCY_SEARCH;
+        }
         if (what.equals("emergency") || what.startsWith("emergency review ")) {
             return EMERGENCY;
         }
@@ -46,8 +69,15 @@ public enum AuditAction {
                 .orElse(READ);
     }
 
+    private static boolean isLogRequest(AccessEvent entry) {
+        boolean isForPatient = entry.actor().equals(Optional.of(AuditActor.PATIENT))
+                || (entry.reason().orElse("") + ":").startsWith(PATIENT_REQUEST + ":");
+        return entry.what().startsWith("reads at ")
+                || (isForPatient && List.of("reads", "holders").contains(entry.what()));
+    }
+
     /** Returns the name that the APIs use. */
     public String wire() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -33,9 +33,10 @@ public record AuditLogTable(SqlSession session) {
 
     private static final int ACTOR_COLUMN = 9;
 
-    private static final String WITHOUT_SUBMISSIONS = AuditAction.SUBMISSIONS.stream()
+    /** Leaves out the entries that a client which does not know their action would mistake for reads of the card. */
+    private static final String ONLY_READS = AuditAction.SUBMISSIONS.stream()
             .map(action -> " AND what NOT LIKE '" + action.wire() + " %'")
-            .collect(Collectors.joining());
+            .collect(Collectors.joining("", "", " AND NOT " + AuditAction.IS_LOG_REQUEST));
 
     /**
      * One read or write.
@@ -69,7 +70,7 @@ public record AuditLogTable(SqlSession session) {
         }
 
         public AuditAction action() {
-            return AuditAction.of(what);
+            return AuditAction.of(this);
         }
 
         /** Returns a copy with a redacted description and purpose. */
@@ -140,12 +141,11 @@ public record AuditLogTable(SqlSession session) {
     /**
      * Returns the entries of a card after the given sequence number.
      *
-     * @param withWrites whether the entries of submitted changes are included
+     * @param withWrites whether the entries of submitted changes and of log requests are included
      */
     public List<LoggedAccess> of(CardId card, boolean withWrites, long after, int limit) {
         return session.list(
-                SELECT + "WHERE card = ?" + (withWrites ? "" : WITHOUT_SUBMISSIONS)
-                        + " AND number > ? ORDER BY number LIMIT ?",
+                SELECT + "WHERE card = ?" + (withWrites ? "" : ONLY_READS) + " AND number > ? ORDER BY number LIMIT ?",
                 AuditLogTable::mapRow,
                 card.value(),
                 after,
@@ -155,11 +155,11 @@ public record AuditLogTable(SqlSession session) {
     /**
      * Returns the number of entries of a card.
      *
-     * @param withWrites whether the entries of submitted changes are included
+     * @param withWrites whether the entries of submitted changes and of log requests are included
      */
     public long count(CardId card, boolean withWrites) {
         return session.one(
-                        "SELECT COUNT(*) FROM read_records WHERE card = ?" + (withWrites ? "" : WITHOUT_SUBMISSIONS),
+                        "SELECT COUNT(*) FROM read_records WHERE card = ?" + (withWrites ? "" : ONLY_READS),
                         row -> row.getLong(1),
                         card.value())
                 .orElseThrow();
@@ -168,12 +168,12 @@ public record AuditLogTable(SqlSession session) {
     /**
      * Returns a page of a card's entries in recording order, skipping the first {@code offset} entries.
      *
-     * @param withWrites whether the entries of submitted changes are included
+     * @param withWrites whether the entries of submitted changes and of log requests are included
      */
     public List<AccessEvent> page(CardId card, boolean withWrites, long offset, int limit) {
         return session
                 .list(
-                        SELECT + "WHERE card = ?" + (withWrites ? "" : WITHOUT_SUBMISSIONS)
+                        SELECT + "WHERE card = ?" + (withWrites ? "" : ONLY_READS)
                                 + " ORDER BY number LIMIT ? OFFSET ?",
                         AuditLogTable::mapRow,
                         card.value(),

@@ -1,0 +1,54 @@
+package health.countersign.restapi;
+
+import health.countersign.domain.Base64Url;
+import health.countersign.domain.CardId;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.AesGcm;
+import health.countersign.store.audit.CursorKeyTable;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+
+/** Encrypts and authenticates the position in a list of cards, so that a paging cursor does not reveal a card's id. */
+final class CardCursorCodec {
+    private static final int CARD_ID_LENGTH = 36;
+
+    private final AesGcm key;
+    private final String list;
+
+    /**
+     * Creates a codec.
+     *
+     * @param list the name of the list; a cursor is valid only for its own list
+     */
+    CardCursorCodec(byte[] key, String list) {
+        this.key = new AesGcm(key);
+        this.list = list;
+    }
+
+    /** Returns a codec with the key that all replicas of this service share. */
+    static Future<CardCursorCodec> open(StoreExecutor store, String list) {
+        return store.read(session -> new CursorKeyTable(session).find())
+                .compose(stored -> stored.map(Future::succeededFuture)
+                        .orElseGet(() -> store.write(session -> new CursorKeyTable(session).findOrCreate())))
+                .map(key -> new CardCursorCodec(key, list));
+    }
+
+    String encode(CardId card) {
+        return Base64Url.encode(key.encrypt(card.value().getBytes(StandardCharsets.UTF_8), list));
+    }
+
+    /**
+     * Returns the card of a cursor. A plain card id is accepted too, because release 0.4.0 issued such cursors. It
+     * tells the caller nothing, because a page is the same whether or not that card exists.
+     *
+     * @throws IllegalArgumentException if this service did not issue the cursor for this list
+     */
+    CardId decode(String cursor) {
+        if (cursor.length() == CARD_ID_LENGTH) {
+            return new CardId(cursor);
+        }
+        return key.decrypt(Base64Url.decode(cursor), list)
+                .map(plain -> new CardId(new String(plain, StandardCharsets.UTF_8)))
+                .orElseThrow(() -> new IllegalArgumentException("the cursor was not issued for this list"));
+    }
+}
