@@ -15,6 +15,13 @@ import { words } from './words.js';
  */
 
 /**
+ * The warnings that the service returned for submitted changes, such as the limits of a label.
+ *
+ * @type {Map<string, {message: string}[]>}
+ */
+const warningsByChange = new Map();
+
+/**
  * Returns the submission of new entries or new versions. A new version replaces the version that the view shows.
  *
  * @returns {Submission}
@@ -23,7 +30,11 @@ export function submission({ server, record }, card, resources, reason) {
   const known = resources.flatMap(({ resourceType, id }) => record.entries.filter((each) => each.card === card && each.type === resourceType && each.id === id));
   const bases = Object.fromEntries(known.map((each) => [`${each.type}/${each.id}`, each.version]));
   const request = { method: 'POST', body: { reason, bases, entries: resources.map((resource) => ({ resource })) }, headers: { 'idempotency-key': crypto.randomUUID() } };
-  return async () => (await server.ask(`/v1/cards/${card}/changes`, request)).change;
+  return async () => {
+    const { change, warnings = [] } = await server.ask(`/v1/cards/${card}/changes`, request);
+    if (warnings.length > 0) warningsByChange.set(change, warnings);
+    return change;
+  };
 }
 
 export const hasNumbers = (tree) => typeof tree === 'number' || (tree instanceof Object && Object.values(tree).some(hasNumbers));
@@ -63,7 +74,9 @@ export async function follow(place, view, change, onPending = () => {}) {
   const { server, consortium } = view;
   const signatures = new SignatureList(view, change);
   const status = el('p', { role: 'status' }, words.saving);
-  place.replaceChildren(signatures.element, status);
+  const warnings = warningsByChange.get(change) ?? [];
+  const notices = warnings.map(({ message }) => el('p', { class: 'notice warning', lang: 'en' }, message));
+  place.replaceChildren(signatures.element, status, ...notices);
   const decided = signatures.watch();
   // The change has been submitted, so a failure to read its report must not look like a failure to save.
   const readReport = () => server.ask(`/v1/proposals/${change}`, { headers: { prefer: 'wait=20' } }).catch(() => null);
@@ -74,7 +87,10 @@ export async function follow(place, view, change, onPending = () => {}) {
     if (await decided) report = await readReport();
   }
   if (!report?.final) return 'pending';
-  if (report.replacedBy) return follow(place, view, report.replacedBy, onPending);
+  if (report.replacedBy) {
+    warningsByChange.set(report.replacedBy, warnings);
+    return follow(place, view, report.replacedBy, onPending);
+  }
   signatures.show(report);
   if (report.state === 'committed') {
     status.textContent = words.saved;
@@ -82,6 +98,7 @@ export async function follow(place, view, change, onPending = () => {}) {
     place.append(...remarks(report, consortium));
     return 'committed';
   }
+  notices.forEach((notice) => notice.remove());
   status.replaceWith(alarm(el('p', {}, words.refusedNow), el('p', {}, words.outcomes[report.outcome?.code]), reasons(report, consortium)));
   return 'refused';
 }

@@ -60,7 +60,11 @@ record BinaryLookup(SqlSession session, Caller caller) {
                     .orElseThrow()
                     .author();
             AuthoredEntry holder = new AuthoredEntry(row.card(), entry.type(), entry.id(), author, entry.body());
-            if (access.allows(holder) || (access.allows(TYPE, row.card()) && access.isVisible(holder))) {
+            // An entry without a current version was labeled later, and is now withheld from this organization.
+            boolean isCurrent = new ResourceRepository(session)
+                    .onCard(row.card(), Optional.of(entry.type()), entry.id())
+                    .isPresent();
+            if (isCurrent && (access.allows(holder) || (access.allows(TYPE, row.card()) && access.isVisible(holder)))) {
                 return Optional.of(
                         new Binary(row.attachment(), contentType(entry, row.attachment()), List.of(row.card())));
             }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhirapi.plan.BundleRequest;
+import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.member.runtime.StoreExecutor;
@@ -33,6 +34,7 @@ record DocumentOriginalWriter(StoreExecutor store, Function<BundleRequest, Futur
         List<Optional<String>> stored = IntStream.range(0, request.entries().size())
                 .filter(index -> ResourceSectionTable.r4()
                         .supports(request.entries().get(index).type()))
+                .filter(index -> !BundleResponseEntryBuilder.isContained(responses.get(index)))
                 .mapToObj(index -> storedName(responses.get(index)))
                 .toList();
         Optional<String> obstacle = document.originalObstacle()

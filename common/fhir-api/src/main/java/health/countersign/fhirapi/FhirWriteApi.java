@@ -219,8 +219,7 @@ record FhirWriteApi(
                 .compose(existing -> AttachmentTexts.search(
                         attachments.files(),
                         texts -> store.read(session -> {
-                            BundlePlanner planner = new BundlePlanner(
-                                    session, bundle, writer.writableTypes(bundle), writer.directory(session), texts);
+                            BundlePlanner planner = writer.planner(session, bundle, texts);
                             BundlePlan plan =
                                     decisions(existing).map(planner::plan).orElseGet(planner::plan);
                             return new WriteResult(

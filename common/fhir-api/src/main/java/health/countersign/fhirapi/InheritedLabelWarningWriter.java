@@ -9,11 +9,13 @@ import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
+import health.countersign.member.label.LabelNotice;
 import health.countersign.member.repeat.LabelInheritance;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.rules.resource.SecurityLabels;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Tells a sender that an entry has inherited a label, or that its original is withheld from other organizations. */
 final class InheritedLabelWarningWriter {
@@ -58,15 +60,20 @@ final class InheritedLabelWarningWriter {
                         issue -> warn(to, code(issue), issue.path("diagnostics").asText()));
     }
 
-    /** Builds the HTTP response for a single resource that has such a warning. The warning goes into a header. */
+    /** Builds the HTTP response for a single resource that has any warnings about labels. They go into a header. */
     static Optional<ApiResponse> single(ObjectNode entry, boolean minimal, boolean outcomeWanted) {
-        return find(entry)
-                .map(issue -> FhirResponseBuilder.single(
-                                outcomeWanted ? entry.deepCopy().without("resource") : entry, minimal)
-                        .with(
-                                "warning",
-                                "299 - \"" + code(issue) + ": "
-                                        + issue.path("diagnostics").asText() + "\""));
+        String header = entry.at("/response/outcome/issue")
+                .valueStream()
+                .filter(issue -> issue.path("severity").asText().equals("warning"))
+                .filter(issue -> CODES.contains(code(issue)) || code(issue).startsWith(LabelNotice.CODE_PREFIX))
+                .map(issue -> LabelNotice.headerValue(
+                        code(issue), issue.path("diagnostics").asText()))
+                .collect(Collectors.joining(", "));
+        if (header.isEmpty()) {
+            return Optional.empty();
+        }
+        ObjectNode response = outcomeWanted ? entry.deepCopy().without("resource") : entry;
+        return Optional.of(FhirResponseBuilder.single(response, minimal).with("warning", header));
     }
 
     private static Optional<JsonNode> find(JsonNode entry) {

@@ -66,19 +66,22 @@ record WriteResponseFilter(Caller caller) {
 
     /**
      * Returns whether the resource in the response contains only data that the caller sent. It can contain other data
-     * in two cases:
+     * in three cases:
      *
      * <ul>
      *   <li>The server wrote nothing and returns an existing resource, with status 200 and an OperationOutcome.
      *   <li>The resource references a resource on another card, and the server added that resource's identifier to the
      *       reference.
+     *   <li>The resource is restricted, and the server has copied a stored Location into it.
      * </ul>
      */
     private static boolean isEcho(Entry request, ObjectNode response, JsonNode stored) {
         JsonNode result = response.path("response");
         boolean written = result.path("status").asText().startsWith("201") || !result.has("outcome");
+        JsonNode sent = FhirJsonCodec.read(request.body());
         return written
-                && FhirJsonCodec.read(request.body()).findValues(IDENTIFIER).containsAll(stored.findValues(IDENTIFIER));
+                && sent.path("contained").size() == stored.path("contained").size()
+                && sent.findValues(IDENTIFIER).containsAll(stored.findValues(IDENTIFIER));
     }
 
     /**

@@ -23,6 +23,9 @@ import health.countersign.fhirapi.search.OrganizationDataVisibility;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.card.PayerAudience;
+import health.countersign.member.label.CompanionUpdate;
+import health.countersign.member.label.LabelEffect;
+import health.countersign.member.submit.CompanionChanges;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
@@ -144,7 +147,8 @@ public final class BundleTestDriver implements AutoCloseable {
         return write(bundle.sender(), plan(bundle));
     }
 
-    private List<String> write(Sender sender, BundlePlan plan) {
+    /** Carries out a plan, and returns the same results as {@link #send(Sender, List)}. */
+    List<String> write(Sender sender, BundlePlan plan) {
         String organization = sender.caller().organization().value();
         Map<Integer, String> results = new TreeMap<>();
         for (int index = 0; index < plan.decisions().size(); index++) {
@@ -159,7 +163,10 @@ public final class BundleTestDriver implements AutoCloseable {
                     String outcome = write(
                             organization,
                             RequestedResourceWrite.submission(
-                                    group.stream().map(plan.writes()::get).toList(), ""));
+                                    group.stream().map(plan.writes()::get).toList(), ""),
+                            group.stream()
+                                    .map(index -> plan.labelEffects().getOrDefault(index, LabelEffect.NONE))
+                                    .toList());
                     group.forEach(index -> results.replace(index, outcome));
                 });
         return List.copyOf(results.values());
@@ -192,7 +199,7 @@ public final class BundleTestDriver implements AutoCloseable {
                                 bundle,
                                 BundleWritableTypes.of(
                                         consortium.member(organization).self(), bundle),
-                                consortium.member(organization).self().directory(session))
+                                consortium.member(organization).self())
                         .plan());
     }
 
@@ -210,7 +217,24 @@ public final class BundleTestDriver implements AutoCloseable {
      * otherwise.
      */
     public String write(String organization, Submission submission) {
-        ProposalSubmitted change = consortium.member(organization).signUnresolved(submission);
+        return write(organization, submission, List.of());
+    }
+
+    /** Writes a change and the companions of its labels, and returns the first refusal among them. */
+    private String write(String organization, Submission submission, List<LabelEffect> labels) {
+        CompanionChanges companions = new CompanionChanges(
+                session -> CompanionUpdate.submissions(session, labels, submission.deadline()),
+                (session, signed) -> {});
+        List<String> outcomes = consortium.member(organization).signWith(companions, submission).stream()
+                .map(this::decide)
+                .toList();
+        return outcomes.stream()
+                .filter(outcome -> !outcome.equals("written"))
+                .findFirst()
+                .orElse("written");
+    }
+
+    private String decide(ProposalSubmitted change) {
         List<ReviewResponse.Refusal> refusals = consortium.deliver(change).values().stream()
                 .filter(ReviewResponse.Refusal.class::isInstance)
                 .map(ReviewResponse.Refusal.class::cast)

@@ -109,7 +109,8 @@ class DocumentBundleTest {
         List<String> names = driver.plan(read(document)).writes().values().stream()
                 .map(write -> write.entry().name())
                 .toList();
-        assertThat(driver.send(read(document))).containsOnly("written");
+        assertThat(driver.send(read(document)))
+                .allMatch(result -> result.equals("written") || result.startsWith("200 label-contained"));
         return names;
     }
 

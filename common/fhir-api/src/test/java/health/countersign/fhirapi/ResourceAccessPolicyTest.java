@@ -391,8 +391,8 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                 Optional.empty(),
                 Optional.empty(),
                 entry.body().array());
-        return member(caller)
-                .read(session -> new BundlePlanner(session, request, type -> true, Optional.empty()).plan())
+        MemberNode node = member(caller);
+        return node.read(session -> new BundlePlanner(session, request, type -> true, node.self()).plan())
                 .decisions()
                 .get(0)
                 .response()

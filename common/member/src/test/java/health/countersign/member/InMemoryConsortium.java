@@ -37,6 +37,7 @@ import health.countersign.member.readmodel.ChangeApplier;
 import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
+import health.countersign.member.submit.CompanionChanges;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.SecurityLabelPolicy;
@@ -119,6 +120,13 @@ public final class InMemoryConsortium implements AutoCloseable {
         public ProposalSubmitted signUnresolved(Submission submission) {
             return decode(write(
                     session -> signer.sign(session, List.of(submission), false).get(0)));
+        }
+
+        /** Signs a submission whose references need not resolve, together with the companions of its labels. */
+        public List<ProposalSubmitted> signWith(CompanionChanges companions, Submission submission) {
+            return write(session -> companions.sign(session, signer, List.of(submission), false)).all().stream()
+                    .map(MemberNode::decode)
+                    .toList();
         }
 
         /** Signs a group of changes that commit together. */

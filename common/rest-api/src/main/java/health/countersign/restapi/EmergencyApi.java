@@ -15,6 +15,7 @@ import health.countersign.member.emergency.EmergencyReason;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.CompanionChanges;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.ProposalEligibilityCheck;
 import health.countersign.member.submit.Submission;
@@ -187,6 +188,7 @@ record EmergencyApi(
     private Future<OutboxRecord> enqueue(List<Submission> group) {
         return submitter.enqueue(
                 group,
+                CompanionChanges.NONE,
                 ErasedDataCheckMode.NEW,
                 (session, last) -> new AutoResubmissionTable(session).add(last.change(), EmergencyAccessGrant.VALIDITY),
                 Submitter.TIMEOUT_MILLIS,

@@ -2,6 +2,7 @@ package health.countersign.restapi;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.MalformedException;
+import health.countersign.domain.Section;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.SubmissionComponents;
@@ -9,6 +10,8 @@ import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.label.LabelSpreader;
+import health.countersign.member.repeat.AttachmentTexts;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.ErasedDataCheckMode;
@@ -93,6 +96,7 @@ record SubmitApi(
                         .forRequest(purpose, Cancellation.of(context), Cancellation.NEVER, caller.requestTime())
                         .complete(request.submission())
                         .compose(new InheritedLabelApplier(store, files, caller)::apply)
+                        .compose(inherited -> spreadLabels(inherited, caller, purpose))
                         .compose(completed -> new DuplicateCardWarningDecorator(store, caller)
                                 .around(
                                         completed.submission(),
@@ -110,6 +114,22 @@ record SubmitApi(
                                         caller, request.submission().card(), "refused change", purpose))));
     }
 
+    /** Spreads the labels of a change. Notices are recorded as a read, because they describe stored entries. */
+    private Future<LabeledChange> spreadLabels(
+            InheritedLabelApplier.LabeledSubmission inherited, Caller caller, Optional<String> purpose) {
+        if (inherited.submission().section() != Section.MEDICAL) {
+            return Future.succeededFuture(LabeledChange.unchanged(inherited));
+        }
+        return AttachmentTexts.search(
+                        files,
+                        texts -> store.read(session ->
+                                LabeledChange.of(new LabelSpreader(self, session, caller, texts), inherited)))
+                .compose(labeled -> labeled.hasNotices()
+                        ? auditor.record(caller, labeled.submission().card(), "related entries", purpose)
+                                .map(labeled)
+                        : Future.succeededFuture(labeled));
+    }
+
     /**
      * Signs and submits a change. If the change is a handover, this method also signs an equivalent handover for each
      * linked card of the same patient. All these changes are stored in one database transaction, so that a crash cannot
@@ -117,7 +137,7 @@ record SubmitApi(
      */
     private Future<ApiResponse> sign(
             ChangeRequest request,
-            InheritedLabelApplier.LabeledSubmission labeled,
+            LabeledChange labeled,
             ErasedDataCheckMode registration,
             IdempotencyKeyHandler.ResponseRecorder responseRecorder,
             WriteAuditor writes,
@@ -125,7 +145,7 @@ record SubmitApi(
         Submission submission = labeled.submission();
         AtomicReference<SubmissionResult> signed = new AtomicReference<>();
         return pipeline.submitter()
-                .submit(submission, registration, (session, outboxRecord) -> {
+                .submit(submission, writes.audited(labeled::companions), registration, (session, outboxRecord) -> {
                     request.registerResubmission(session, outboxRecord);
                     signed.set(SubmissionResult.withLinkedCards(
                             self, session, pipeline.submitter(), submission, outboxRecord));
@@ -137,14 +157,14 @@ record SubmitApi(
                     responseRecorder.store(
                             session,
                             outboxRecord.change(),
-                            labeled.addWarning(signed.get().response()));
+                            labeled.addWarnings(signed.get().response()));
                 })
                 .onSuccess(outboxRecord -> {
                     span.linkChange(outboxRecord.change());
                     signed.get().linked().forEach(linked -> span.linkChange(linked.change()));
                     signed.get().linked().forEach(pipeline.submitter()::send);
                 })
-                .map(outboxRecord -> labeled.addWarning(signed.get().response()));
+                .map(outboxRecord -> labeled.addWarnings(signed.get().response()));
     }
 
     /** A submission, with a flag that enables automatic resubmission until the change is approved or rejected. */

@@ -157,6 +157,19 @@ Submitted:
         properties:
           code: {type: string}
           message: {type: string}
+          entry:
+            description: >-
+              The entry of this change, as `Type/id`, that a warning about labels is for. The code of such a warning
+              starts with `label-`.
+            type: string
+          organizations:
+            description: For `label-not-retroactive`, the organizations that already have an earlier version.
+            type: array
+            items: {type: string}
+          resources:
+            description: The other resources that a warning about labels names, as `Type/id`.
+            type: array
+            items: {type: string}
 Withdrawn:
   type: object
   required: [change, withdrawn, proposal]

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.domain.OrganizationId;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Set;
@@ -111,6 +112,7 @@ class QueryPlanIT extends MemberApiTestBase {
         findPatients();
         readChart();
         readWorkLists();
+        labelResult();
         restart(HOSPITAL);
         expect(200, get(HOSPITAL, "/v1/consortium/status"));
         until(() -> PERIODIC.stream()
@@ -160,6 +162,12 @@ class QueryPlanIT extends MemberApiTestBase {
                 .forEach(part -> expect(200, get(HOSPITAL, "/v1/cards/" + card + part)));
         Stream.of("Patient/%s", "Patient/%s/$summary", "Patient/%s/$everything", "Observation?patient=%s&_sort=-date")
                 .forEach(path -> expect(200, get(HOSPITAL, "/fhir/" + path.replace("%s", id))));
+    }
+
+    private void labelResult() {
+        JsonObject result = read(HOSPITAL, "/fhir/Observation/o-first").put("meta", json("{security: [{code: 'R'}]}"));
+        assertThat(expect(200, request(HOSPITAL, HttpMethod.PUT, "/fhir/Observation/o-first").sendJsonObject(result).await()).getHeader("warning"))
+                .contains("label-not-retroactive");
     }
 
     private void readWorkLists() {

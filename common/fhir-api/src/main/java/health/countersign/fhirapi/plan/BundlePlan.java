@@ -2,6 +2,7 @@ package health.countersign.fhirapi.plan;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.Confidentiality;
+import health.countersign.member.label.LabelEffect;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.Set;
  * @param newProviders the indexes of the entries that add a provider to the directory. Just before the write, the
  *     server checks that no concurrent request has added that provider.
  * @param inheritedLabels the level of each entry that is restricted because it repeats a restricted fact, by index
+ * @param labelEffects the effects of labels on the writes, by entry index
  */
 public record BundlePlan(
         List<EntryDecision> decisions,
@@ -24,4 +26,5 @@ public record BundlePlan(
         Map<Integer, ConditionalWriteQuery> conditions,
         Set<CardId> disclosedCards,
         Set<Integer> newProviders,
-        Map<Integer, Confidentiality> inheritedLabels) {}
+        Map<Integer, Confidentiality> inheritedLabels,
+        Map<Integer, LabelEffect> labelEffects) {}

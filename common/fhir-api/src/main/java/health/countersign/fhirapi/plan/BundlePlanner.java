@@ -1,8 +1,10 @@
 package health.countersign.fhirapi.plan;
 
-import health.countersign.domain.CardId;
 import health.countersign.domain.Confidentiality;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.label.LabelEffect;
+import health.countersign.member.label.LabelSpreader;
 import health.countersign.member.repeat.AttachmentTexts;
 import health.countersign.member.repeat.LabelInheritance;
 import health.countersign.member.repeat.ProposedEntry;
@@ -29,33 +31,32 @@ public final class BundlePlanner {
     private final EntryIdentityResolver identification;
     private final EntryWriteDecider decisions;
     private final LabelInheritance inheritance;
+    private final BundleLabelPlanner labels;
 
     /** Creates a planner that searches only inline attachments for restricted facts. */
-    public BundlePlanner(SqlSession session, BundleRequest bundle, WritableTypes writable, Optional<CardId> directory) {
-        this(session, bundle, writable, directory, new AttachmentTexts());
+    public BundlePlanner(SqlSession session, BundleRequest bundle, WritableTypes writable, LocalMember self) {
+        this(session, bundle, writable, self, new AttachmentTexts());
     }
 
     /**
      * Creates a planner for one Bundle.
      *
      * @param writable tests whether this organization may write a resource type to a patient's card
-     * @param directory this organization's provider directory; empty if it cannot write one
      */
     public BundlePlanner(
-            SqlSession session,
-            BundleRequest bundle,
-            WritableTypes writable,
-            Optional<CardId> directory,
-            AttachmentTexts texts) {
+            SqlSession session, BundleRequest bundle, WritableTypes writable, LocalMember self, AttachmentTexts texts) {
         this.resources = new ResourceRepository(session);
         this.sender = bundle.sender();
         this.inheritance = new LabelInheritance(session, sender.caller(), texts);
-        this.plans = new BundlePlanningWorkspace(resources, bundle, new DirectoryEntrySelector(bundle, directory));
+        this.plans = new BundlePlanningWorkspace(
+                resources, bundle, new DirectoryEntrySelector(bundle, self.directory(session)));
         this.versions = new SourceVersionComparator(resources, plans);
         this.matcher = new StoredResourceMatcher(session, sender.caller().organization(), writable::includes, versions);
         ResourceToEntryConverter reader = new ResourceToEntryConverter(session, sender);
         this.identification = new EntryIdentityResolver(session, bundle, plans, reader, matcher);
         this.decisions = new EntryWriteDecider(resources, sender, plans, reader, writable);
+        this.labels =
+                new BundleLabelPlanner(new LabelSpreader(self, session, sender.caller(), texts), plans, decisions);
     }
 
     /**
@@ -70,7 +71,7 @@ public final class BundlePlanner {
         new RepeatedExportMatcher(resources, sender.caller(), plans, versions).matchAll(cards);
         identification.matchDependentConditions();
         decisions.decideAll(cards);
-        return buildPlan();
+        return buildPlan(/* isRetry= */ false);
     }
 
     /**
@@ -84,7 +85,7 @@ public final class BundlePlanner {
                 .forEach(entryPlan ->
                         entryPlan.name = stored.get(entryPlan.index).name());
         plans.forEachUndecided(entryPlan -> restore(entryPlan, stored.get(entryPlan.index)));
-        return buildPlan();
+        return buildPlan(/* isRetry= */ true);
     }
 
     private void restore(EntryPlanState entryPlan, EntryDecision decision) {
@@ -97,9 +98,11 @@ public final class BundlePlanner {
         entryPlan.decision = Optional.of(decision);
     }
 
-    private BundlePlan buildPlan() {
+    private BundlePlan buildPlan(boolean isRetry) {
         Map<Integer, RequestedResourceWrite> writes = decisions.writes();
         Map<Integer, Confidentiality> inherited = inheritLabels(writes);
+        Map<Integer, LabelEffect> effects = labels.apply(writes, isRetry);
+        inherited.keySet().retainAll(writes.keySet());
         return new BundlePlan(
                 plans.all().stream().map(EntryPlanState::finalDecision).toList(),
                 writes,
@@ -109,7 +112,8 @@ public final class BundlePlanner {
                         .filter(entryPlan -> entryPlan.addsProvider)
                         .map(entryPlan -> entryPlan.index)
                         .collect(Collectors.toSet()),
-                inherited);
+                inherited,
+                effects);
     }
 
     /** Labels the writes that repeat a restricted fact, and returns their levels. */

@@ -99,6 +99,20 @@ final class BundlePlanningWorkspace {
                         .orElse(found));
     }
 
+    /**
+     * Returns whether a Bundle entry may update or stand for a stored resource. A home that an earlier release has put
+     * in a directory can only be updated on purpose, without patient data.
+     */
+    boolean mayMatch(CurrentResourceVersion stored) {
+        return !new DirectoryRepository(resources).isHome(stored)
+                || (selector.isStandalone() && bundle.sender().card().isEmpty());
+    }
+
+    /** Finds the stored resource that an update by id replaces. */
+    Optional<CurrentResourceVersion> findReplaced(String type, String id) {
+        return findById(type, id).filter(this::mayMatch);
+    }
+
     /** Adds a copy of an entry, to be written to another card. */
     EntryPlanState addCopy(EntryPlanState original) {
         EntryPlanState copy = new EntryPlanState(drafts.size(), original);

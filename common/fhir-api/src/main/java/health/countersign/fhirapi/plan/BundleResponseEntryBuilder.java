@@ -9,14 +9,17 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.fhirapi.response.WrittenVersion;
 import health.countersign.fhirapi.search.SearchWarning;
+import health.countersign.member.label.LabelNotice;
 import health.countersign.platform.http.Problem;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Builds the response entry for each request in a Bundle.
@@ -83,6 +86,32 @@ public record BundleResponseEntryBuilder(String baseUrl, boolean shared) {
                 entry,
                 "unchanged",
                 "No change was made: the server already has this version of the resource or a newer one.");
+        return entry;
+    }
+
+    /**
+     * Returns the response entry for a provider that is stored only inside restricted entries. It has no location.
+     *
+     * @param changed whether the request writes any restricted entry
+     */
+    static ObjectNode contained(boolean changed) {
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        entry.putObject("response").put("status", "200 OK");
+        if (!changed) {
+            inform(entry, "unchanged", "No change was made.");
+        }
+        return withNotices(entry, List.of(LabelNotice.CONTAINED));
+    }
+
+    /** Returns whether a response entry is that of a provider which is stored only inside restricted entries. */
+    public static boolean isContained(JsonNode entry) {
+        return entry.at("/response/outcome/issue").findValuesAsText("code").contains(LabelNotice.CONTAINED.code());
+    }
+
+    /** Adds notices about labels to a response entry, and returns the entry. */
+    public static ObjectNode withNotices(ObjectNode entry, List<LabelNotice> notices) {
+        notices.forEach(notice -> OperationOutcomeFormatter.addWarning(
+                entry, new OperationOutcomeIssue("informational", notice.code(), notice.message(), Optional.empty())));
         return entry;
     }
 

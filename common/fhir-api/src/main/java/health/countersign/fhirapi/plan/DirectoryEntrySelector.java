@@ -2,13 +2,13 @@ package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.HomeAddressDetector;
 import health.countersign.rules.resource.ProviderIdentityComparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,9 +22,6 @@ import java.util.stream.Stream;
 
 /** Selects the entries of a Bundle that belong in this organization's provider directory. */
 final class DirectoryEntrySelector {
-    private static final FieldPath LOCATION_TYPE = FieldPath.of("type.coding.code");
-    private static final String PATIENT_RESIDENCE = "PTRES";
-
     private final BundleRequest bundle;
     private final Optional<CardId> directory;
     private final boolean standalone;
@@ -52,7 +49,8 @@ final class DirectoryEntrySelector {
                 && DirectoryContentPolicy.allowsType(entry.type())
                 && entry.resource()
                         .flatMap(FhirJsonCodec::tryRead)
-                        .filter(DirectoryContentPolicy::allows)
+                        .filter(resource ->
+                                DirectoryContentPolicy.allows(resource) && !HomeAddressDetector.isHome(resource))
                         .filter(resource -> standalone || mayLeavePatientBundle(entry.type(), resource))
                         .isPresent();
     }
@@ -61,7 +59,8 @@ final class DirectoryEntrySelector {
     private boolean mayLeavePatientBundle(String type, JsonNode resource) {
         return !type.equals(DirectoryContentPolicy.MEDICATION)
                 && !ProviderIdentityComparator.identifiers(resource).isEmpty()
-                && LOCATION_TYPE.all(resource).map(JsonNode::asText).noneMatch(PATIENT_RESIDENCE::equals)
+                && !HomeAddressDetector.hasHomeAddress(resource)
+                && !HomeAddressDetector.hasHomeType(resource)
                 && Stream.of(SmartScopeOperation.CREATE, SmartScopeOperation.UPDATE)
                         .allMatch(permission ->
                                 bundle.sender().caller().access(permission, type) == FhirPermissionExtent.ALL);
@@ -71,7 +70,7 @@ final class DirectoryEntrySelector {
      * Returns the indexes of the entries for the directory. An entry that refers to a patient's card is left out,
      * because other members and patients could not follow that reference.
      *
-     * @param staysOnCards tests whether an entry is already stored on all the cards that need it
+     * @param staysOnCards tests whether an entry must stay on the cards that need it
      */
     Set<Integer> select(BundlePlanningWorkspace plans, Predicate<EntryPlanState> staysOnCards) {
         Map<Integer, BundleCardResolver.Item> items = plans.itemsOutsideDirectories();

@@ -39,7 +39,14 @@ final class EntryCardAssigner {
                 reference -> plans.findStored(reference).filter(stored -> !stored.isInDirectory()),
                 sender.card());
         this.session = resources.session();
-        this.forDirectory = plans.selector().select(plans, this::isStoredOnAllItsCards);
+        PatientHomeFinder homes =
+                new PatientHomeFinder(resources, plans.itemsOutsideDirectories().values());
+        this.forDirectory = plans.selector()
+                .select(
+                        plans,
+                        entry -> isStoredOnAllItsCards(entry)
+                                || homes.isHome(
+                                        entry.item, cards.isAssigned(entry.index) ? cards.all(entry.index) : Set.of()));
     }
 
     void assignAll() {

@@ -72,6 +72,14 @@ public record EntryDecision(
         return new EntryDecision(name, card, opens, version, response, sameAs);
     }
 
+    /**
+     * Returns a copy of this decision for a provider that is written only as a part of other entries. The copy keeps
+     * the card, because a retried request needs it to resolve the references to the provider.
+     */
+    EntryDecision withResponse(ObjectNode other) {
+        return new EntryDecision(name, card, opens, base, Optional.of(other), sameAs);
+    }
+
     public static Bytes bytes(List<EntryDecision> decisions) {
         ArrayNode entries = JSON.arrayNode();
         decisions.forEach(decision -> entries.add(decision.tree()));

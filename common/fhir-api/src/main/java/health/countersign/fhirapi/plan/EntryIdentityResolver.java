@@ -133,7 +133,7 @@ final class EntryIdentityResolver {
             }
         } else if (entry.isUpdate()) {
             entryPlan.name = entry.urlId();
-            entryPlan.known = plans.findById(entry.type(), entryPlan.name);
+            entryPlan.known = plans.findReplaced(entry.type(), entryPlan.name);
         } else {
             entryPlan.name = SourceResourceIdentity.of(entry).id();
         }
@@ -145,7 +145,7 @@ final class EntryIdentityResolver {
      */
     private void match(EntryPlanState entryPlan) {
         Match match = conditions.find(entryPlan.index, plans::path, destination(entryPlan));
-        match.resource().ifPresent(stored -> {
+        match.resource().filter(plans::mayMatch).ifPresent(stored -> {
             plans.disclosedCards().add(stored.card());
             entryPlan.bindTo(stored);
             if (!entryPlan.entry.isUpdate()) {

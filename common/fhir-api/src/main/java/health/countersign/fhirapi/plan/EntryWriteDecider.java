@@ -118,10 +118,7 @@ final class EntryWriteDecider {
                     || entryPlan.repeatsStored
                     || !isChange(entryPlan, decision, classifier, seen)
                     || ServerAssignedFieldRemover.isEchoOf(current, entryPlan.tree())) {
-                plans.disclosedCards().add(entryPlan.card);
-                boolean full =
-                        plans.isSingle() && policy(SmartScopeOperation.UPDATE).isVisible(stored);
-                entryPlan.respondWith(sender.responses().unchanged(current, full));
+                respondUnchanged(entryPlan, stored, current);
                 return;
             }
             if (stored.isInDirectory() && !classifier.isOurs()) {
@@ -133,6 +130,22 @@ final class EntryWriteDecider {
             requireGuardianMayWrite(entryPlan, decision);
         }
         entryPlan.decision = Optional.of(decision);
+    }
+
+    /** Cancels a planned write if its final form equals the stored version, and returns whether it did. */
+    boolean skipIfUnchanged(EntryPlanState entryPlan, JsonNode resource) {
+        Optional<CurrentResourceVersion> same = entryPlan.entryLocation.known().filter(stored -> {
+            UpdateClassifier classifier = new UpdateClassifier(resources, stored, self);
+            return !classifier.isChange(resource, classifier.seenVersion(entryPlan.tree(), entryPlan.entry.ifMatch()));
+        });
+        same.ifPresent(stored -> respondUnchanged(entryPlan, stored, renderer.render(stored)));
+        return same.isPresent();
+    }
+
+    private void respondUnchanged(EntryPlanState entryPlan, CurrentResourceVersion stored, RenderedResource current) {
+        plans.disclosedCards().add(entryPlan.card);
+        boolean full = plans.isSingle() && policy(SmartScopeOperation.UPDATE).isVisible(stored);
+        entryPlan.respondWith(sender.responses().unchanged(current, full));
     }
 
     private boolean isChange(

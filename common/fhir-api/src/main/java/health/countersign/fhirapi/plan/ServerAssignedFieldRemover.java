@@ -2,11 +2,13 @@ package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhirapi.response.RenderedResource;
+import health.countersign.member.label.ContainedCopy;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.AttachmentReference;
@@ -101,6 +103,10 @@ final class ServerAssignedFieldRemover {
      */
     static JsonNode withoutReferences(JsonNode resource) {
         JsonNode content = withoutSource(of(resource).deepCopy());
+        if (content.get("contained") instanceof ArrayNode contained
+                && contained.removeIf(each -> isCopy(each.path("id").asText())).isEmpty()) {
+            ((ObjectNode) content).remove("contained");
+        }
         FoundReference.in(content)
                 .toList()
                 .forEach(found -> ((ObjectNode) content.at(JsonPointer.compile(found.pointer())))
@@ -110,9 +116,15 @@ final class ServerAssignedFieldRemover {
 
     /** The server adds an identifier to a reference whose target is in a directory. */
     private static boolean isProvider(FoundReference found) {
-        return found.reference()
-                .type()
-                .filter(DirectoryContentPolicy::allowsType)
-                .isPresent();
+        return isCopy(found.reference().id())
+                || found.reference()
+                        .type()
+                        .filter(DirectoryContentPolicy::allowsType)
+                        .isPresent();
+    }
+
+    /** Returns whether an id is that of a provider which the server has copied into a restricted entry. */
+    private static boolean isCopy(String id) {
+        return id.startsWith(ContainedCopy.ID_PREFIX);
     }
 }

@@ -11,10 +11,10 @@ public sealed interface ChangeOutcome {
     /**
      * The change will never be committed.
      *
-     * @param part if several changes were submitted as an atomic group, the zero-based index of the change that caused
-     *     the problem
+     * @param followers if several changes were submitted as an atomic group, the number of changes after the one that
+     *     caused the problem. The count starts at the end, because the service can put changes before the caller's.
      */
-    record Failed(Problem problem, int part) implements ChangeOutcome {}
+    record Failed(Problem problem, int followers) implements ChangeOutcome {}
 
     /** The change was superseded. Its author resubmitted the same content as a new change with a different id. */
     record Replaced(ChangeId by) implements ChangeOutcome {}

@@ -46,7 +46,11 @@ public record ChangeOutcomeLookup(ProposalStatusRenderer reports) {
                 .filter(cause -> !ResubmittableProposalDetector.awaitsResubmission(session, cause))
                 .<ChangeOutcome>map(cause -> new ChangeOutcome.Failed(
                         problem(report(session, cause.change())),
-                        Math.max(0, cause.header().indexInGroup())))
+                        cause.header().group().isEmpty()
+                                ? 0
+                                : cause.header().group().size()
+                                        - 1
+                                        - cause.header().indexInGroup()))
                 .orElseGet(() -> new ChangeOutcome.Undecided(change));
     }
 

@@ -112,10 +112,16 @@ final class EntryResponseCollector {
         return store.read(session -> new ProposalGroupFinder(session)
                         .upTo(change).stream()
                                 .flatMap(part -> writtenBy(session, part))
-                                .collect(Collectors.toMap(WrittenVersion::entry, written -> written)))
-                .onSuccess(all -> indexes.forEach(
-                        index -> results.put(index, responses.written(version(index, all), bundle.entry(index)))))
+                                .collect(Collectors.toMap(
+                                        WrittenVersion::entry, written -> written, (earlier, later) -> later)))
+                .onSuccess(all -> indexes.forEach(index -> results.put(index, written(index, all))))
                 .mapEmpty();
+    }
+
+    private ObjectNode written(int index, Map<String, WrittenVersion> all) {
+        return BundleResponseEntryBuilder.withNotices(
+                responses.written(version(index, all), bundle.entry(index)),
+                bundle.labelEffect(index).notices());
     }
 
     private Stream<WrittenVersion> writtenBy(SqlSession session, ChangeId change) {
@@ -133,11 +139,11 @@ final class EntryResponseCollector {
     /**
      * Returns the resource version that was written for a Bundle entry, by looking up its type and id in {@code all}.
      *
-     * <p>A request for a single resource skips the lookup and takes the only element of {@code all}. The lookup could
+     * <p>A request that wrote one resource skips the lookup and takes the only element of {@code all}. The lookup could
      * fail in that case, because an older Countersign release may have stored the resource under a different id.
      */
     private WrittenVersion version(int index, Map<String, WrittenVersion> all) {
-        return isSingle()
+        return isSingle() && all.size() == 1
                 ? all.values().iterator().next()
                 : all.get(bundle.write(index).entry().name());
     }

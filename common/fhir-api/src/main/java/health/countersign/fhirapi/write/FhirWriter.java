@@ -2,20 +2,23 @@ package health.countersign.fhirapi.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ProtocolFeature;
+import health.countersign.fhirapi.plan.BundlePlanner;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.BundleWritableTypes;
 import health.countersign.fhirapi.plan.ChangePartitioner;
-import health.countersign.fhirapi.plan.WritableTypes;
+import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.citation.ClaimCitationCollector;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.label.CompanionUpdate;
+import health.countersign.member.label.LabelEffect;
+import health.countersign.member.repeat.AttachmentTexts;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
@@ -76,14 +79,9 @@ public final class FhirWriter {
      */
     record Deadlines(long until, long referenceDeadline) {}
 
-    /** Returns the supported types that this organization may write in a request. */
-    public WritableTypes writableTypes(BundleRequest request) {
-        return BundleWritableTypes.of(self, request);
-    }
-
-    /** Returns this organization's provider directory, or empty if it cannot write one. */
-    public Optional<CardId> directory(SqlSession session) {
-        return self.directory(session);
+    /** Returns a planner for the writes of a request by this organization. */
+    public BundlePlanner planner(SqlSession session, BundleRequest request, AttachmentTexts texts) {
+        return new BundlePlanner(session, request, BundleWritableTypes.of(self, request), self, texts);
     }
 
     /**
@@ -126,29 +124,33 @@ public final class FhirWriter {
      * Kafka is slow or unavailable.
      *
      * @param group one change, or several changes to commit atomically; the future returns the id of the last change
+     * @param labels the effects of labels on the entries of these changes
      * @param requestKeys the idempotency keys, each with the data to store under it
      * @param precondition a check that runs on the database's writer thread, and throws if the change must not be
      *     created
      */
     Future<ChangeId> submit(
             List<Submission> group,
+            List<LabelEffect> labels,
             Map<DerivedIdempotencyKey, Bytes> requestKeys,
             Sender sender,
             BiConsumer<SqlSession, ChangeId> precondition,
             Deadlines deadlines) {
         Set<ChangeId> done = Set.copyOf(answered);
+        WriteAuditor auditor = new WriteAuditor(sender.caller(), sender.purpose(), sender.originalSender(), clock);
         BiConsumer<SqlSession, OutboxRecord> inSameTransaction = (session, outboxRecord) -> {
             ChangeId change = outboxRecord.change();
             precondition.accept(session, change);
             requestKeys.forEach((requestKey, note) ->
                     requestKey.acquire(session, new StoredResult("", change, note), done, clock.millis()));
             new AutoResubmissionTable(session).add(change, group.get(0).deadline());
-            new WriteAuditor(sender.caller(), sender.purpose(), sender.originalSender(), clock)
-                    .recordGroup(session, group, change);
+            auditor.recordGroup(session, group, change);
         };
         return submitter
                 .enqueue(
                         group,
+                        auditor.audited(session ->
+                                CompanionUpdate.submissions(session, labels, RequestedResourceWrite.DEADLINE)),
                         sender.registration(),
                         inSameTransaction,
                         deadlines.until() - clock.millis(),

@@ -141,7 +141,13 @@ final class IdempotentSubmitter {
                         .map(this::submission)
                         .map(citations::complete)
                         .toList())
-                .compose(completed -> writer.submit(completed.list(), keys, bundle.sender(), precondition, deadlines))
+                .compose(completed -> writer.submit(
+                        completed.list(),
+                        indexes.stream().map(bundle::labelEffect).toList(),
+                        keys,
+                        bundle.sender(),
+                        precondition,
+                        deadlines))
                 .map(SubmitResult.Submitted::new);
     }
 

@@ -5,6 +5,7 @@ import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.RequestedResourceWrite;
+import health.countersign.member.label.LabelEffect;
 import java.util.List;
 
 /**
@@ -18,6 +19,10 @@ public record PlannedBundle(BundleRequest request, BundlePlan plan) {
     /** Returns whether a change, given as the indexes of its entries, writes the provider directory. */
     boolean writesDirectory(List<Integer> group) {
         return write(group.get(0)).card().isDirectory();
+    }
+
+    LabelEffect labelEffect(int index) {
+        return plan.labelEffects().getOrDefault(index, LabelEffect.NONE);
     }
 
     RequestedResourceWrite write(int index) {

@@ -85,8 +85,11 @@ record TransactionBundleWriter(
                         .map(Completion.DONE);
             }
             if (outcome instanceof ChangeOutcome.Failed failed) {
-                return Future.failedFuture(OperationOutcomeIssue.inBundle(failed.problem(), groups.get(failed.part()))
-                        .exception());
+                int index = groups.size() - 1 - failed.followers();
+                Problem problem = index < 0
+                        ? failed.problem()
+                        : OperationOutcomeIssue.inBundle(failed.problem(), groups.get(index));
+                return Future.failedFuture(problem.exception());
             }
             return writeAtomically(next, List.of())
                     .compose(completion -> completion == Completion.DONE

@@ -13,6 +13,7 @@ import health.countersign.platform.auth.SmartScope;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.DirectoryContentPolicy;
+import health.countersign.rules.resource.HomeAddressDetector;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.DirectoryRepository;
@@ -24,15 +25,19 @@ import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides which entries a caller of this organization may access with one permission. It combines the token's scopes,
  * the limits of a guardian and the locks on cards. An instance caches its lookups, so it serves only one request.
  */
 public final class ResourceAccessPolicy {
+    private static final String LOCATION = "Location";
+
     private final ResourceRepository resources;
     private final Caller caller;
     private final SmartScopeOperation permission;
@@ -159,15 +164,29 @@ public final class ResourceAccessPolicy {
 
     /** Returns whether the locks and a guardian's limits allow a resource, regardless of the scopes. */
     public boolean isVisible(CurrentResourceVersion resource) {
-        return resource.isInDirectory()
-                || (guardian.isEmpty() && locks.servesAll(resource.type(), resource.card()))
+        if (resource.isInDirectory()) {
+            return !hidesHomes(resource.type(), resource.card())
+                    || !new DirectoryRepository(resources).isHome(resource);
+        }
+        return (guardian.isEmpty() && locks.servesAll(resource.type(), resource.card()))
                 || isVisible(AuthoredEntry.of(resource, resources.content(resource)));
     }
 
     /** Returns whether the locks and a guardian's limits allow a version, regardless of the scopes. */
     public boolean isVisible(AuthoredEntry entry) {
         return locks.allows(entry)
+                && !(hidesHomes(entry.type(), entry.card())
+                        && HomeAddressDetector.isHome(AuthoredEntry.parse(entry.body())))
                 && guardian.map(filter -> filter.allows(entry)).orElse(true);
+    }
+
+    /** Earlier releases put some homes in directories. Only the owner's staff see them, in order to remove them. */
+    private boolean hidesHomes(String type, CardId card) {
+        return type.equals(LOCATION)
+                && card.isDirectory()
+                && (caller.isPatient()
+                        || caller.isGuardian()
+                        || !card.equals(CardId.directoryOf(caller.organization())));
     }
 
     /**
@@ -176,7 +195,10 @@ public final class ResourceAccessPolicy {
      * @param type a resource type, or {@link SmartScope#ANY}
      */
     public boolean allowsAll(String type, CardId card) {
-        return guardian.isEmpty() && scopes.coversAll(type, card) && locks.servesAll(type, card);
+        return guardian.isEmpty()
+                && scopes.coversAll(type, card)
+                && locks.servesAll(type, card)
+                && !hidesHomes(type, card);
     }
 
     /** Returns the number of allowed resources of a type, or empty if each resource would have to be checked. */
@@ -184,7 +206,8 @@ public final class ResourceAccessPolicy {
         if (caller.access(permission, type) != FhirPermissionExtent.ALL) {
             return OptionalLong.empty();
         }
-        long hidden = locks.lockedCards().stream()
+        List<CardId> directories = type.equals(LOCATION) ? new DirectoryRepository(resources).cards() : List.of();
+        long hidden = Stream.concat(locks.lockedCards().stream(), directories.stream())
                 .flatMap(card -> resources.ofCard(card, type).stream())
                 .filter(resource -> !isVisible(resource))
                 .count();

@@ -6,6 +6,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.member.submit.CompanionChanges;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.store.ProposalGroupFinder;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Records a caller's writes in the audit log. Call it in the database transaction that stores the signed change, so
@@ -47,9 +49,11 @@ public record WriteAuditor(
                         .of(new ProposalTable(session).find(last).orElseThrow()).stream()
                                 .map(StoredProposal::change)
                                 .toList();
+        // The companions of a label precede the requested changes, and have their own entries.
+        int offset = changes.size() - group.size();
         for (int index = 0; index < group.size(); index++) {
             Submission submission = group.get(index);
-            recordChange(session, submission.card(), action(session, submission), changes.get(index));
+            recordChange(session, submission.card(), action(session, submission), changes.get(offset + index));
         }
     }
 
@@ -65,6 +69,13 @@ public record WriteAuditor(
                         describe(action(session, submission), change),
                         Optional.empty(),
                         Optional.of(AuditActor.SERVICE)));
+    }
+
+    /** Returns the given companions of a label in a form that records each signed change as this caller's write. */
+    public CompanionChanges audited(Function<SqlSession, List<Submission>> companions) {
+        return new CompanionChanges(
+                companions,
+                (session, signed) -> recordChange(session, signed.card(), AuditAction.WRITE, signed.change()));
     }
 
     /** Records a change whose action is known. */

@@ -73,7 +73,7 @@ public final class AttachmentTexts {
     }
 
     /** Returns the content of each attachment that is a text, and not an image or a PDF file, for example. */
-    Stream<String> of(JsonNode resource) {
+    public Stream<String> of(JsonNode resource) {
         return attachments(resource)
                 .filter(attachment -> TEXT_TYPE
                         .matcher(attachment.path("contentType").asText())

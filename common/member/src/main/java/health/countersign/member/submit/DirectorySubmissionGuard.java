@@ -7,6 +7,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.DirectoryContentPolicy;
+import health.countersign.rules.resource.HomeAddressDetector;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import java.util.Optional;
@@ -33,6 +34,10 @@ public record DirectorySubmissionGuard(LocalMember self, Epoch epoch) {
         if (!submission.resources().stream().allMatch(DirectoryContentPolicy::allows)) {
             throw misused("All members read a provider directory. It holds only providers, places, endpoints"
                     + " and medications that have no restricted label and no reference to patient data.");
+        }
+        if (submission.resources().stream().anyMatch(HomeAddressDetector::isHome)) {
+            throw misused("The Location is a person's home, and all members read a provider directory. Send it in a"
+                    + " Bundle with the patient's resources, or write it to the patient's card.");
         }
         if (!submission.handover().stream()
                 .allMatch(handover -> handover.parties().equals(epoch.members()))) {

@@ -65,7 +65,8 @@ public record SecurityLabelPolicy(RuleSet rules, PrivacyMode mode) {
                     "labels-mixed",
                     "Entries have different confidentiality levels",
                     "All entries of a change have the same readers. Submit a separate change for each"
-                            + " confidentiality level.");
+                            + " confidentiality level. An entry that belongs to a restricted entry, such as its"
+                            + " Provenance, has that entry's level even without a label.");
         }
     }
 

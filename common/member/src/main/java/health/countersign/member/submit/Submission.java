@@ -113,6 +113,13 @@ public record Submission(
                 card, opens, section, reason, other, parsed, facts, citations, bases, requires, deadline, handover);
     }
 
+    /** Returns a copy of this submission that is committed only after the given change. */
+    Submission requiring(ChangeId change) {
+        Set<ChangeId> all = Stream.concat(requires.stream(), Stream.of(change)).collect(Collectors.toSet());
+        return new Submission(
+                card, opens, section, reason, entries, resources, facts, citations, bases, all, deadline, handover);
+    }
+
     /** Returns a copy of this submission with additional citations (proofs that referenced entries were committed). */
     public Submission withCitations(List<Citation> more) {
         List<Citation> all = Stream.concat(citations.stream(), more.stream()).toList();

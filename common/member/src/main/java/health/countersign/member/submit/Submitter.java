@@ -7,6 +7,7 @@ import health.countersign.domain.Section;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.CompanionChanges.SignedChanges;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventLog;
@@ -73,14 +74,25 @@ public final class Submitter {
      */
     public Future<OutboxRecord> submit(
             Submission submission,
+            CompanionChanges companions,
             ErasedDataCheckMode registration,
             BiConsumer<SqlSession, OutboxRecord> inTransaction) {
         return admission.admit(submission.section())
-                ? signAdmitted(List.of(submission), registration, inTransaction, TIMEOUT_MILLIS)
-                        .map(records -> records.get(0))
-                        .compose(outboxRecord -> send(outboxRecord).map(outboxRecord))
+                ? signAdmitted(
+                                new SigningRequest(List.of(submission), companions, registration, inTransaction),
+                                TIMEOUT_MILLIS)
+                        .compose(signed -> Future.all(
+                                        signed.all().stream().map(this::send).toList())
+                                .map(signed.last()))
                 : Future.failedFuture(overloaded().exception());
     }
+
+    /** The changes of one request, with the options for signing them. */
+    private record SigningRequest(
+            List<Submission> group,
+            CompanionChanges companions,
+            ErasedDataCheckMode registration,
+            BiConsumer<SqlSession, OutboxRecord> inTransaction) {}
 
     /**
      * Signs and stores an additional change in the database transaction of another submission. Pass the result to
@@ -110,19 +122,21 @@ public final class Submitter {
      */
     public Future<OutboxRecord> enqueue(
             List<Submission> group,
+            CompanionChanges companions,
             ErasedDataCheckMode registration,
             BiConsumer<SqlSession, OutboxRecord> inTransaction,
             long admissionMillis,
             long referenceMillis) {
         if (admission.admitLowPriority(last(group).section())) {
-            return signAdmitted(group, registration, inTransaction, referenceMillis)
-                    .onSuccess(records -> records.forEach(this::send))
-                    .map(Submitter::last);
+            return signAdmitted(new SigningRequest(group, companions, registration, inTransaction), referenceMillis)
+                    .onSuccess(signed -> signed.all().forEach(this::send))
+                    .map(SignedChanges::last);
         }
         return waiters.allowedWait(admissionMillis) > 0
                 ? vertx.timer(ADMISSION_RETRY_MILLIS)
                         .compose(v -> enqueue(
                                 group,
+                                companions,
                                 registration,
                                 inTransaction,
                                 admissionMillis - ADMISSION_RETRY_MILLIS,
@@ -139,6 +153,7 @@ public final class Submitter {
     public Future<OutboxRecord> enqueue(Submission submission, BiConsumer<SqlSession, ChangeId> audit) {
         return enqueue(
                 List.of(submission),
+                CompanionChanges.NONE,
                 ErasedDataCheckMode.NEW,
                 (session, outboxRecord) -> {
                     new AutoResubmissionTable(session).add(outboxRecord.change(), submission.deadline());
@@ -148,14 +163,10 @@ public final class Submitter {
                 TIMEOUT_MILLIS);
     }
 
-    private Future<List<OutboxRecord>> signAdmitted(
-            List<Submission> group,
-            ErasedDataCheckMode registration,
-            BiConsumer<SqlSession, OutboxRecord> inTransaction,
-            long referenceMillis) {
-        Section section = last(group).section();
-        return sign(group, registration, inTransaction, Math.max(1, referenceMillis))
-                .onSuccess(records -> admission.onSigned(section, last(records).change()))
+    private Future<SignedChanges> signAdmitted(SigningRequest request, long referenceMillis) {
+        Section section = last(request.group()).section();
+        return sign(request, Math.max(1, referenceMillis))
+                .onSuccess(signed -> admission.onSigned(section, signed.last().change()))
                 .onFailure(failure -> admission.onRefused(section));
     }
 
@@ -202,26 +213,21 @@ public final class Submitter {
      * referenced resource. In that case, this method waits, and tries again whenever the card is updated. If a FHIR
      * reference is still unresolved when the wait times out, its target is assumed to be outside the card.
      */
-    private Future<List<OutboxRecord>> sign(
-            List<Submission> group,
-            ErasedDataCheckMode registration,
-            BiConsumer<SqlSession, OutboxRecord> inTransaction,
-            long timeoutMillis) {
+    private Future<SignedChanges> sign(SigningRequest request, long timeoutMillis) {
         long begin = System.nanoTime();
-        Future<Void> update = waiters.awaitUpdate(last(group).card(), timeoutMillis);
-        return signAndStore(group, registration, true, inTransaction).recover(failure -> {
+        Future<Void> update = waiters.awaitUpdate(last(request.group()).card(), timeoutMillis);
+        return signAndStore(request, true).recover(failure -> {
             if (!(failure instanceof DependencyPendingException pending)) {
                 return Future.failedFuture(failure);
             }
             return update.compose(v -> {
                 long left = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
                 if (left > 0) {
-                    return sign(group, registration, inTransaction, left);
+                    return sign(request, left);
                 }
                 return pending.problem().isPresent()
                         ? reject(pending)
-                        : signAndStore(group, registration, false, inTransaction)
-                                .recover(Submitter::reject);
+                        : signAndStore(request, false).recover(Submitter::reject);
             });
         });
     }
@@ -235,18 +241,16 @@ public final class Submitter {
                         : failure);
     }
 
-    private Future<List<OutboxRecord>> signAndStore(
-            List<Submission> group,
-            ErasedDataCheckMode registration,
-            boolean complete,
-            BiConsumer<SqlSession, OutboxRecord> inTransaction) {
+    private Future<SignedChanges> signAndStore(SigningRequest request, boolean complete) {
+        List<Submission> group = request.group();
         return store.write(session -> {
-                    group.forEach(submission -> new ErasedDataCheck(session).check(submission, registration));
-                    List<OutboxRecord> records = signer.sign(session, group, complete);
-                    inTransaction.accept(session, last(records));
-                    return records;
+                    group.forEach(submission -> new ErasedDataCheck(session).check(submission, request.registration()));
+                    SignedChanges signed = request.companions().sign(session, signer, group, complete);
+                    request.inTransaction().accept(session, signed.last());
+                    return signed;
                 })
-                .onSuccess(records -> {
+                .onSuccess(signed -> {
+                    List<OutboxRecord> records = signed.requested();
                     for (int i = 0; i < group.size(); i++) {
                         signer.self()
                                 .searchIndexCache()

@@ -114,7 +114,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 Cancellation.NEVER);
         BundleRequest request = BundleRequest.read(sender, batch(resources));
         BundlePlan plan = node.read(session ->
-                new BundlePlanner(session, request, type -> true, node.self().directory(session)).plan());
+                new BundlePlanner(session, request, type -> true, node.self()).plan());
         Set<CardId> notOpened = new HashSet<>();
         int committed = 0;
         for (int index : ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, false), true).stream()

@@ -8,6 +8,7 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.resource.DirectoryContentPolicy;
+import health.countersign.rules.resource.HomeAddressDetector;
 import health.countersign.rules.resource.ProviderIdentityComparator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -41,7 +42,7 @@ public record DirectoryRepository(ResourceRepository resources) {
                 .toList();
     }
 
-    /** Returns the entries of all directories that have the identifier, in the order of their ids. */
+    /** Returns the entries of all directories that have the identifier, except homes, in the order of their ids. */
     public List<CurrentResourceVersion> withIdentifier(String type, Identifier identifier) {
         return resources
                 .session()
@@ -52,8 +53,16 @@ public record DirectoryRepository(ResourceRepository resources) {
                         FIRST_CARD,
                         LAST_CARD)
                 .stream()
-                .filter(CurrentResourceVersion::isInDirectory)
+                .filter(entry -> entry.isInDirectory() && !isHome(entry))
                 .toList();
+    }
+
+    /** Returns whether a resource is a person's home that an earlier release has put in a directory. */
+    public boolean isHome(CurrentResourceVersion resource) {
+        return resource.isInDirectory()
+                && resource.type().equals("Location")
+                && HomeAddressDetector.isHome(
+                        FhirIdAndSearchIndex.read(resources.content(resource).body()));
     }
 
     /** Finds an entry that describes the same provider as the given resource, in the accepted directories. */

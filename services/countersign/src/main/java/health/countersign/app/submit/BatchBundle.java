@@ -56,6 +56,10 @@ final class BatchBundle {
         return entries.size() >= maxEntries || bytes > MAX_BYTES;
     }
 
+    boolean hasRoomFor(int count) {
+        return entries.size() + count <= maxEntries;
+    }
+
     boolean accepts(ResourceWithAuthor next) {
         boolean sameSource = scope.isEmpty() || next.item().scope.isEmpty() || scope.equals(next.item().scope);
         boolean fits = entries.isEmpty() || bytes + next.entry().body().length() + ENTRY_OVERHEAD <= MAX_BYTES;

@@ -43,7 +43,11 @@ record DocumentOriginalSubmitter(
         if (outages.isStopped()) {
             return NOT_STORED + "The import was stopped. Run the command again.";
         }
-        List<EntryOutcome> stored = found.stream().map(Optional::orElseThrow).toList();
+        // A provider that is contained in restricted entries has no name.
+        List<EntryOutcome> stored = found.stream()
+                .map(Optional::orElseThrow)
+                .filter(outcome -> !outcome.name().isEmpty())
+                .toList();
         OutageDetector.Attempt attempt = outages.startAttempt();
         AsyncResult<Response> result = client.call(() -> post(source.document(), stored));
         outages.recordAttempt(attempt, result.failed() || BundleClient.isServiceFailure(result.result()));
@@ -54,7 +58,7 @@ record DocumentOriginalSubmitter(
     private Optional<EntryOutcome> storedOutcome(long entry) {
         return report.find(entry)
                 .or(() -> report.find(graph.latestVersion(graph.resourceOf(entry))))
-                .filter(outcome -> !outcome.name().isEmpty());
+                .filter(outcome -> outcome.state().isOnCard());
     }
 
     private Future<Response> post(FhirDocument document, List<EntryOutcome> stored) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Sends the FHIR resources of one group of related patients as a sequence of Bundles. A resource is sent before the
@@ -45,6 +46,7 @@ final class RelatedPatientsSubmitter {
     private final Map<SourceResourceHistory, EntryOutcome> storedEarlier = new LinkedHashMap<>();
 
     private final boolean hasPatientData;
+    private final ConfidentialTargets confidential;
     private int maxEntries = Integer.MAX_VALUE;
     private boolean medicationsPostponed;
     private boolean serviceFailed;
@@ -79,6 +81,9 @@ final class RelatedPatientsSubmitter {
             versions.forEach((item, next) -> add(item, next.next()));
             versions.values().removeIf(next -> !next.hasNext());
         }
+        this.confidential = new ConfidentialTargets(waiting);
+        confidential.all().forEach(waiting::remove);
+        waiting.addAll(confidential.all());
     }
 
     /**
@@ -244,18 +249,25 @@ final class RelatedPatientsSubmitter {
         ResourceWithAuthor first = waiting.iterator().next();
         BatchBundle bundle = new BatchBundle(maxEntries);
         Set<SourceResourceHistory> deferred = new HashSet<>();
-        Set<SourceResourceHistory> others = new HashSet<>();
-        waiting.stream()
-                .filter(each -> !each.author().equals(first.author()))
-                .map(ResourceWithAuthor::item)
-                .forEach(others::add);
+        Set<ResourceWithAuthor> pulled = new HashSet<>();
+        Set<SourceResourceHistory> others = waitingForOthersThan(first.author());
         long documents = waiting.stream()
                 .filter(RelatedPatientsSubmitter::isDocumentRoot)
                 .count();
         for (ResourceWithAuthor each : waiting) {
             boolean ready = each.item().targets.values().stream()
                     .noneMatch(target -> deferred.contains(target) || others.contains(target));
+            if (pulled.contains(each)) {
+                continue;
+            }
             if (bundle.entries().isEmpty() || (each.author().equals(first.author()) && ready && bundle.accepts(each))) {
+                List<ResourceWithAuthor> targets = confidential.missing(each, bundle);
+                if (bundle.hasRoomFor(targets.size() + 1)) {
+                    targets.forEach(bundle::add);
+                    pulled.addAll(targets);
+                } else if (!bundle.entries().isEmpty()) {
+                    break;
+                }
                 bundle.add(each);
             } else if (!bundle.has(each.item())) {
                 deferred.add(each.item());
@@ -267,6 +279,13 @@ final class RelatedPatientsSubmitter {
         }
         bundle.entries().forEach(waiting::remove);
         return bundle;
+    }
+
+    private Set<SourceResourceHistory> waitingForOthersThan(OrganizationId author) {
+        return waiting.stream()
+                .filter(each -> !each.author().equals(author))
+                .map(ResourceWithAuthor::item)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -326,6 +345,11 @@ final class RelatedPatientsSubmitter {
     }
 
     private void recordResponse(ResourceWithAuthor each, BundleEntryResponse response) {
+        if (response.state().isOnCard() && response.name().isEmpty()) {
+            confidential.addContained(each);
+        } else {
+            confidential.remove(each);
+        }
         recordOutcome(
                 each,
                 new EntryOutcome(

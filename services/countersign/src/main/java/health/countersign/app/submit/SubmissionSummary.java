@@ -3,7 +3,7 @@ package health.countersign.app.submit;
 import health.countersign.app.records.SourceEntry;
 import health.countersign.app.spill.MappedHashTable;
 import health.countersign.app.submit.EntryResult.State;
-import health.countersign.member.repeat.LabelInheritance;
+import health.countersign.member.label.LabelNotice;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -46,7 +46,7 @@ public record SubmissionSummary(ImportInput input, ImportReport report) {
         });
         printCounts(lines);
         reasons.get(State.COMMITTED)
-                .print(row -> rows(row.contains(LabelInheritance.CODE) ? "restricted" : "new id", lines)
+                .print(row -> rows(row.contains(LabelNotice.CODE_PREFIX) ? "restricted" : "new id", lines)
                         .accept(row));
         reasons.get(State.UNDECIDED).print(rows("delayed by", lines));
         reasons.get(State.REFUSED).print(rows("refused", lines));
