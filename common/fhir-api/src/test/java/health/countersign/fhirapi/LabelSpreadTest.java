@@ -111,11 +111,10 @@ class LabelSpreadTest {
             report.withArray("result").addObject().put("reference", "Observation/o" + i);
         }
         all.add(report);
-        all.add(
-                resource(
-                        "Provenance",
-                        "v",
-                        "'target':[{'reference':'DiagnosticReport/d'}],'recorded':'2026-01-01T00:00:00Z',"
+        all.add(resource(
+                "Provenance",
+                "v",
+                "'target':[{'reference':'DiagnosticReport/d'}],'recorded':'2026-01-01T00:00:00Z',"
                         + "'agent':[{'who':{'display':'lab'}}]"));
         send(all.toArray(ObjectNode[]::new));
 

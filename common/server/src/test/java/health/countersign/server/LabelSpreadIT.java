@@ -42,10 +42,12 @@ class LabelSpreadIT extends MemberApiTestBase {
     @Test
     void fhirUpdateLabelsTheOriginalAndTheAttachmentInOneGroup() {
         String binary = "Binary/"
-                + expect(201, request(A, HttpMethod.POST, "/fhir/Binary")
-                                .putHeader("content-type", "application/pdf")
-                                .sendBuffer(Buffer.buffer("a scan"))
-                                .await())
+                + expect(
+                                201,
+                                request(A, HttpMethod.POST, "/fhir/Binary")
+                                        .putHeader("content-type", "application/pdf")
+                                        .sendBuffer(Buffer.buffer("a scan"))
+                                        .await())
                         .getHeader("location")
                         .replaceAll(".*/Binary/|/_history.*", "");
         JsonObject scan = media(UUID.randomUUID().toString(), JsonObject.of("url", binary));
@@ -56,7 +58,8 @@ class LabelSpreadIT extends MemberApiTestBase {
         HttpResponse<Buffer> response = expect(200, put(labeled(result)));
 
         assertThat(response.bodyAsJsonObject().getString("id")).isEqualTo(result.getString("id"));
-        assertThat(response.getHeader("warning")).contains("the original Media/" + original, "label-not-retroactive", B);
+        assertThat(response.getHeader("warning"))
+                .contains("the original Media/" + original, "label-not-retroactive", B);
         committed(B, response.bodyAsJsonObject().getJsonObject("meta").getString("versionId"));
         assertThat(section(B, card, "medical")).isEmpty();
         expect(404, get(B, "/fhir/" + binary));
@@ -86,15 +89,16 @@ class LabelSpreadIT extends MemberApiTestBase {
                 results.stream().map(result -> startPut(labeled(result))).toList();
 
         responses.forEach(response -> expect(200, response.await()));
-        assertThat(read(A, "/fhir/Media/" + original + "/_history").getJsonArray("entry")).hasSize(2);
+        assertThat(read(A, "/fhir/Media/" + original + "/_history").getJsonArray("entry"))
+                .hasSize(2);
     }
 
     @Test
     void laterLabelEmptiesThePlaceOfAVisit() {
         String place = UUID.randomUUID().toString();
         commit(A, card, json("{resourceType: 'Location', id: ?, name: 'Birch Lane'}", place));
-        JsonObject visit = encounter(patient)
-                .put("location", List.of(JsonObject.of("location", reference("Location/" + place))));
+        JsonObject visit =
+                encounter(patient).put("location", List.of(JsonObject.of("location", reference("Location/" + place))));
         commit(A, card, visit);
 
         committed(A, submit(A, changes(card), labeled(visit)));

@@ -166,7 +166,12 @@ class QueryPlanIT extends MemberApiTestBase {
 
     private void labelResult() {
         JsonObject result = read(HOSPITAL, "/fhir/Observation/o-first").put("meta", json("{security: [{code: 'R'}]}"));
-        assertThat(expect(200, request(HOSPITAL, HttpMethod.PUT, "/fhir/Observation/o-first").sendJsonObject(result).await()).getHeader("warning"))
+        assertThat(expect(
+                                200,
+                                request(HOSPITAL, HttpMethod.PUT, "/fhir/Observation/o-first")
+                                        .sendJsonObject(result)
+                                        .await())
+                        .getHeader("warning"))
                 .contains("label-not-retroactive");
     }
 

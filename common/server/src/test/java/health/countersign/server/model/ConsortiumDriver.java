@@ -113,8 +113,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 RequestSpan.NONE,
                 Cancellation.NEVER);
         BundleRequest request = BundleRequest.read(sender, batch(resources));
-        BundlePlan plan = node.read(session ->
-                new BundlePlanner(session, request, type -> true, node.self()).plan());
+        BundlePlan plan = node.read(session -> new BundlePlanner(session, request, type -> true, node.self()).plan());
         Set<CardId> notOpened = new HashSet<>();
         int committed = 0;
         for (int index : ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, false), true).stream()
