@@ -206,7 +206,7 @@ class GuardianRestrictionTest extends LinkedCardsFixture {
                     Optional.empty(),
                     existing.map(name -> "*"),
                     FhirJsonCodec.bytes(sent));
-            return new BundlePlanner(session, request, any -> true, Optional.empty()).plan();
+            return new BundlePlanner(session, request, any -> true, self(user.organization())).plan();
         });
         plan.writes()
                 .values()
