@@ -126,7 +126,8 @@ class LabelSpreadTest {
 
     @Test
     void drugStaysSharedWhileASharedEntryUsesIt() {
-        send(drug(), prescription("r1"), prescription("r2"));
+        String suspect = ",'actuality':'actual','suspectEntity':[{'instance':{'reference':'Medication/m'}}]";
+        send(drug(), prescription("r1"), resource("AdverseEvent", "a", SUBJECT + suspect));
 
         assertThat(send(labeled("R", read("MedicationRequest", "r1")))
                         .get("label-incomplete")
@@ -134,7 +135,7 @@ class LabelSpreadTest {
                 .containsExactly("Medication/m");
         assertThat(server.stored(B)).contains("Medication v1");
 
-        send(labeled("V", read("MedicationRequest", "r2")));
+        send(labeled("V", read("AdverseEvent", "a")));
         assertThat(server.stored(A, LABEL)).contains("Medication R v2");
     }
 

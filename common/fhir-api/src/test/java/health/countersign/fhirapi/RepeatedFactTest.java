@@ -143,6 +143,43 @@ class RepeatedFactTest {
     }
 
     @Test
+    void labelReachesOwnStoredDuplicatesButNotEarlierResults() {
+        ObjectNode diagnosis = entry("Condition", "'code':" + HIV);
+        ObjectNode result = result(VIRAL_LOAD, "09", 40);
+        send(
+                A,
+                diagnosis,
+                entry("Condition", "'code':{'text':'HIV infection'}"),
+                entry("Encounter", "'status':'finished','class':{'code':'AMB'},'reasonCode':[" + HIV + "]"),
+                note("text/plain", "Known HIV infection".getBytes(UTF_8)),
+                entry("Condition", ASTHMA),
+                result,
+                result(VIRAL_LOAD, "09", 40),
+                result(VIRAL_LOAD, "01", 900));
+
+        send(A, labeled("V", diagnosis), labeled("V", result));
+
+        assertThat(server.stored(B, "/code/text", "/valueQuantity/value"))
+                .containsExactly("Condition Asthma v1", "Observation 900 v1", "Patient v1");
+    }
+
+    @Test
+    void restrictedDocumentDoesNotHideTheOtherCopiesOfASharedAllergy() {
+        ObjectNode listed = allergy("Latex");
+        ObjectNode letter = labeled("R", note("text/plain", "Discharge letter".getBytes(UTF_8)));
+        send(A, listed, allergy("Latex"));
+        listed.putArray("extension")
+                .add(OriginalLinks.link(
+                        OriginalLinks.SOURCE_DOCUMENT,
+                        "DocumentReference/" + letter.path("id").asText()));
+
+        send(A, letter, labeled("R", listed));
+
+        assertThat(server.stored(B)).containsExactly("AllergyIntolerance v1", "Patient v1");
+        assertThat(levels(allergy("Latex"))).containsExactly("");
+    }
+
+    @Test
     void removingAnInheritedLabelSharesTheEntryAndItsUpdates() {
         send(A, labeled("R", entry("Condition", "'code':" + HIV)));
         ObjectNode note = note("text/plain", "HIV infection".getBytes(UTF_8));

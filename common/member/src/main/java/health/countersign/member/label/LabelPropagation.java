@@ -4,6 +4,7 @@ import health.countersign.domain.Confidentiality;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.member.label.EntryNode.Link;
 import health.countersign.member.repeat.AttachmentTexts;
+import health.countersign.member.repeat.DuplicateFinder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,11 +21,13 @@ final class LabelPropagation {
     private final EntryGraph graph;
     private final EditPermission permission;
     private final OriginalContentMatcher originals;
+    private final DuplicateFinder<EntryNode> duplicates;
 
     /** The entries that should get a label but cannot be updated, each with the written entries that they reveal. */
     private final Map<EntryNode, Set<EntryNode>> blocked = new LinkedHashMap<>();
 
     LabelPropagation(EntryGraph graph, EditPermission permission, AttachmentTexts texts) {
+        this.duplicates = new DuplicateFinder<>(permission.updates().session(), texts);
         this.originals = new OriginalContentMatcher(graph, texts);
         this.graph = graph;
         this.permission = permission;
@@ -45,12 +48,35 @@ final class LabelPropagation {
                 frontier.add(node);
             }
         }
+        linkDuplicates(frontier);
         frontier = step(frontier, written.stream().filter(node -> !graph.wasUnlabeled(node)));
         while (!frontier.isEmpty()) {
             frontier = step(frontier, Stream.empty());
         }
         removeDisplays();
         return blocked;
+    }
+
+    /**
+     * Links the entries that repeat the fact of a stored entry which the request labels, such as the same diagnosis at
+     * earlier visits. A Medication is left out, because it follows the entries that use it.
+     */
+    private void linkDuplicates(List<EntryNode> labeled) {
+        labeled.stream()
+                .filter(node -> node.stored.isPresent() && !node.storedLevel.includes(node.level))
+                .forEach(node -> duplicates.add(
+                        node,
+                        node.card,
+                        EntryNode.parse(node.stored.orElseThrow().body()),
+                        node.resource()));
+        if (duplicates.isEmpty()) {
+            return;
+        }
+        graph.nodes().stream()
+                .filter(node -> node.write.isEmpty() && node.isMedical() && !node.type.equals("Medication"))
+                .forEach(node -> duplicates
+                        .repeatedBy(node.card, node.resource())
+                        .forEach(entry -> node.linkTo(entry, LinkKind.RESTATEMENT, "", false)));
     }
 
     /** Checks the neighbors of newly labeled entries, and returns the neighbors that got a higher label. */

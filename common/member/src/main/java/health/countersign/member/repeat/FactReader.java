@@ -64,10 +64,24 @@ final class FactReader {
         return Optional.ofNullable(proposed.get(name(card, type, id)));
     }
 
-    /** Returns whether any committed version of an entry is restricted, or whether any is not. */
-    boolean hasVersion(CurrentResourceVersion entry, boolean restricted) {
+    /** Returns whether any committed version of an entry is restricted. */
+    boolean wasRestricted(CurrentResourceVersion entry) {
         return resources.versions(entry).stream()
-                .anyMatch(version -> SecurityLabels.of(version.tree()).isPresent() == restricted);
+                .anyMatch(version -> SecurityLabels.of(version.tree()).isPresent());
+    }
+
+    /** Returns whether a restricted resource was shared at first, and someone then labeled it on purpose. */
+    boolean wasLabeledLater(CardId card, JsonNode restricted) {
+        JsonNode later = restricted;
+        for (ResourceRepository.Content version :
+                stored(card, restricted).map(resources::versions).orElse(List.of())) {
+            JsonNode earlier = version.tree();
+            if (SecurityLabels.of(earlier).isEmpty()) {
+                return DuplicateFinder.isDeliberate(earlier, later);
+            }
+            later = earlier;
+        }
+        return false;
     }
 
     private Optional<JsonNode> resolve(CardId card, JsonNode element) {

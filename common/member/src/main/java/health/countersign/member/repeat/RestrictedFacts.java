@@ -98,13 +98,11 @@ final class RestrictedFacts {
 
     private boolean wasLabeledLater(Source source) {
         return source.fact().kind() != StatedFact.Kind.REASON
-                && reader.stored(source.card(), source.resource())
-                        .filter(entry -> reader.hasVersion(entry, /* restricted= */ false))
-                        .isPresent();
+                && reader.wasLabeledLater(source.card(), source.resource());
     }
 
     private boolean isReleased(CurrentResourceVersion entry) {
-        return released.computeIfAbsent(entry.version(), version -> reader.hasVersion(entry, /* restricted= */ true));
+        return released.computeIfAbsent(entry.version(), version -> reader.wasRestricted(entry));
     }
 
     private Map<String, List<CurrentResourceVersion>> readShared(String type) {
