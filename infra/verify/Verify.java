@@ -1447,6 +1447,7 @@ public final class Verify {
         static final Set<String> KNOWN_FEATURES = Set.of(
                 "attachments",
                 "compression",
+                "confidential-claims",
                 "consent",
                 "directory",
                 "erasure",
@@ -2643,7 +2644,7 @@ public final class Verify {
                     "an audience that includes the author");
             hex(audience.get("key"), 32);
             hex(audience.get("index"), 32);
-            String sections = audience.get("level").equals("N") ? "billing|insurance" : "medical";
+            String sections = audience.get("level").equals("N") ? "billing|insurance" : "medical|billing|insurance";
             require(string(header.get("section")).matches(sections), "a level that fits the section");
         }
 
@@ -2832,6 +2833,7 @@ public final class Verify {
         private boolean usesOnlyEnabledFeatures(List<?> features) {
             return (!header.containsKey("readers") || features.contains("consent"))
                     && (group().isEmpty() || features.contains("groups"))
+                    && (!isConfidentialClaim() || features.contains("confidential-claims"))
                     && (number(header.get("v")) < 3 || features.contains("restrictions"))
                     && (erases().isEmpty()
                             || (features.contains("erasure")
@@ -2876,7 +2878,16 @@ public final class Verify {
                     approving.add(response.organization);
                 }
             }
-            return endorsed(epoch, approving) ? null : "quorum";
+            boolean isRead = !isConfidentialClaim()
+                    || responses.stream().anyMatch(response -> "content".equals(response.basis));
+            return isRead && endorsed(epoch, approving) ? null : "quorum";
+        }
+
+        /** Returns whether this is a billing or insurance change at the level R or V. */
+        private boolean isConfidentialClaim() {
+            return audience() != null
+                    && !section().equals("medical")
+                    && !audience().get("level").equals("N");
         }
 
         /**

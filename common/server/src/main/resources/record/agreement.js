@@ -3,8 +3,8 @@ import { counts, fingerprintOf, isDocument } from './amendment.js';
 import { base58, canonical, digest, isAscending, isSigned, sha256Hex, statement } from './hashes.js';
 
 const KNOWN_FORMS = [
-  'attachments', 'compression', 'consent', 'directory', 'erasure', 'groups', 'handover', 'large-claims', 'numbers',
-  'relocation', 'restrictions', 'roles',
+  'attachments', 'compression', 'confidential-claims', 'consent', 'directory', 'erasure', 'groups', 'handover',
+  'large-claims', 'numbers', 'relocation', 'restrictions', 'roles',
 ];
 
 /** A policy such as `all(role:insurance, any(role:medical))` over these parties; it fails if they cannot satisfy it. */
@@ -39,7 +39,10 @@ export function resolve(text, parties, author) {
 export const satisfies = (signers, policy) => (typeof policy === 'string' ? signers.includes(policy)
   : policy.of.filter((part) => satisfies(signers, part)).length >= policy.need);
 
-const AUDIENCE_LEVELS = new Map([['medical', ['R', 'V']], ['billing', ['N']], ['insurance', ['N']]]);
+const AUDIENCE_LEVELS = new Map([['medical', ['R', 'V']], ['billing', ['N', 'R', 'V']], ['insurance', ['N', 'R', 'V']]]);
+
+/** @type {(header: any) => boolean} */
+const isConfidentialClaim = ({ audience, section }) => audience !== undefined && section !== 'medical' && audience.level !== 'N';
 
 /** The roles that the protocol feature `roles` adds to the writers of a section. */
 const LIMITED_WRITERS = new Map([['billing', ['insurance', 'medical']], ['insurance', ['billing', 'medical']]]);
@@ -141,6 +144,7 @@ export class Agreement {
     const { v, audience, restrictions, erasure } = header;
     if (audience === undefined && restrictions === undefined) return v < 3;
     return v === 3 && this.forms.includes('restrictions') && !erasure
+      && (!isConfidentialClaim(header) || this.forms.includes('confidential-claims'))
       && (audience === undefined || hasValidAudience(header)) && (restrictions === undefined || hasValidRestrictions(header));
   }
 
@@ -177,7 +181,8 @@ export class Agreement {
       else honest = false;
     }
     for (const [organization, reasons, by] of refusals) honest = await answers(organization, by, 'refusal', { reasons }) && honest;
-    return { author, approved, enough: honest && this.#isQuorum(approved, header, parties) };
+    const isRead = !isConfidentialClaim(header) || approved.some((each) => header.audience.members.includes(each) && this.reads(each, header.section));
+    return { author, approved, enough: honest && isRead && this.#isQuorum(approved, header, parties) };
   }
 
   #sealPolicy() { return resolve(this.document.seal, [...this.members.values()]); }

@@ -180,6 +180,7 @@ public final class BatchValidator {
     public boolean usesEnabledFeatures(Header header) {
         return (header.readers().isEmpty() || epoch.allows(ProtocolFeature.CONSENT))
                 && (header.group().isEmpty() || epoch.allows(ProtocolFeature.GROUPS))
+                && (!header.isConfidentialClaim() || epoch.allowsConfidentialClaims())
                 && (header.extensions().version() < 3 || epoch.allows(ProtocolFeature.RESTRICTIONS))
                 && header.erasure().stream()
                         .allMatch(erasure -> epoch.allows(ProtocolFeature.ERASURE)

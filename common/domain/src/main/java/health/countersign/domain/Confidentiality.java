@@ -32,6 +32,8 @@ public enum Confidentiality {
 
     /** Returns whether a change of the given section can have this level. */
     public boolean appliesTo(Section section) {
-        return this == NORMAL ? section == Section.BILLING || section == Section.INSURANCE : section == Section.MEDICAL;
+        return section == Section.BILLING
+                || section == Section.INSURANCE
+                || (this != NORMAL && section == Section.MEDICAL);
     }
 }

@@ -108,6 +108,11 @@ public final class Epoch {
         return features().contains(feature.wire());
     }
 
+    /** Returns whether the consortium has enabled both protocol features that confidential claims need. */
+    public boolean allowsConfidentialClaims() {
+        return allows(ProtocolFeature.RESTRICTIONS) && allows(ProtocolFeature.CONFIDENTIAL_CLAIMS);
+    }
+
     /** Returns whether services tell their users that restricted entries of a card are withheld from them. */
     public boolean announcesWithheldEntries() {
         return amendment.filter(Amendment::hidesWithheld).isEmpty();
@@ -264,13 +269,15 @@ public final class Epoch {
 
     /**
      * Determines which organizations must approve a change. An erasure needs the approval of every other member that
-     * has a copy of the data. Any other change follows its section's policy.
+     * has a copy of the data. Any other change follows its section's policy. A confidential claim also needs the
+     * approval of a party that can read it.
      *
      * @throws UnsatisfiablePolicyException if the policy cannot be satisfied
      */
     public ResolvedPolicy resolve(Header header) {
         if (header.erasure().isEmpty()) {
-            return resolve(header.section(), header.parties(), header.author());
+            ResolvedPolicy policy = resolve(header.section(), header.parties(), header.author());
+            return header.isConfidentialClaim() ? withContentApproval(policy, header) : policy;
         }
         List<ResolvedPolicy> others = holders(header).stream()
                 .filter(holder -> !holder.equals(header.author()))
@@ -280,6 +287,21 @@ public final class Epoch {
             throw new UnsatisfiablePolicyException(header.section(), header.author());
         }
         return new ResolvedPolicy.Threshold(others.size(), others);
+    }
+
+    private ResolvedPolicy withContentApproval(ResolvedPolicy policy, Header header) {
+        List<OrganizationId> readers = readers(header.section(), header.parties()).stream()
+                .filter(reader -> !reader.equals(header.author()) && !header.isWithheldFrom(reader))
+                .toList();
+        if (readers.isEmpty()) {
+            throw new UnsatisfiablePolicyException(header.section(), header.author());
+        }
+        if (!policy.reachableWithout(Set.copyOf(readers))) {
+            return policy;
+        }
+        List<ResolvedPolicy> any =
+                readers.stream().<ResolvedPolicy>map(ResolvedPolicy.Single::new).toList();
+        return new ResolvedPolicy.Threshold(2, List.of(policy, new ResolvedPolicy.Threshold(1, any)));
     }
 
     /** Returns whether the endorsement policy of a change can be satisfied. */

@@ -150,6 +150,14 @@ public record Header(
                 .isPresent();
     }
 
+    /**
+     * Returns whether this change holds a claim, or an entry that belongs to one, for confidential care. Only the
+     * treating organization, its billing office and the payer read such a change.
+     */
+    public boolean isConfidentialClaim() {
+        return section != Section.MEDICAL && audience().isPresent() && !isPayerRestricted();
+    }
+
     /** Returns the touches of entries and facts, without the touch of the section's keys. */
     public List<Touch> contentTouches() {
         TouchKey keys = TouchKey.structural(card, TouchKey.keys(section));

@@ -17,6 +17,11 @@ public enum ProtocolFeature {
      */
     COMPRESSION,
     /**
+     * Allows claims, claim responses, charges and payments that only the treating organization, its billing office and
+     * the payer can read. See {@link Header#isConfidentialClaim}. Has no effect without {@link #RESTRICTIONS}.
+     */
+    CONFIDENTIAL_CLAIMS,
+    /**
      * Allows a change to list additional readers of the card. These organizations are not parties, but have the
      * patient's consent. See {@link HeaderExtensions#readers}.
      */

@@ -37,6 +37,7 @@ import health.countersign.member.readmodel.ChangeApplier;
 import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
+import health.countersign.member.submit.BilledCare;
 import health.countersign.member.submit.CompanionChanges;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.Resubmitter;
@@ -422,7 +423,7 @@ public final class InMemoryConsortium implements AutoCloseable {
                 List.of(entries),
                 Stream.of(entries).map(Content.Entry::resource).toList(),
                 Set.of(),
-                List.of(),
+                BilledCare.NONE,
                 bases,
                 Set.of(),
                 Duration.ofHours(1),

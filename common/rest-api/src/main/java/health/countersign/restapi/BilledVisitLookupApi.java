@@ -8,7 +8,6 @@ import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.card.PeerDisclosurePolicy;
-import health.countersign.member.citation.BillableVisit;
 import health.countersign.member.citation.BillableVisitFinder;
 import health.countersign.member.citation.BillableVisitQuery;
 import health.countersign.member.citation.ClaimCitationCollector;
@@ -40,6 +39,7 @@ record BilledVisitLookupApi(
         ConcurrencyLimiter limiter) {
     void mount(Router router) {
         router.get("/v1/cards/:card/visits").handler(this::find);
+        new ClaimCheckApi(self, store, auditor, limiter).mount(router);
     }
 
     private void find(RoutingContext context) {
@@ -61,7 +61,7 @@ record BilledVisitLookupApi(
                                         session -> new BillableVisitFinder(self, session, caller.requestTime())
                                                 .find(card, requester, query)))
                         : citations.visits(card, query, purpose, cancellation, caller.requestTime()))
-                .compose(visits -> ApiResponse.json(200, Buffer.buffer(CanonicalJson.bytes(BillableVisit.tree(visits))))
+                .compose(visits -> ApiResponse.json(200, Buffer.buffer(CanonicalJson.bytes(visits.tree())))
                         .send(context))
                 .onFailure(context::fail);
     }

@@ -4,6 +4,7 @@ import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.DisclosableField;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
@@ -16,6 +17,8 @@ import health.countersign.member.citation.CitationBatch;
 import health.countersign.member.citation.CitationProofIssuer;
 import health.countersign.member.citation.CitationQuery;
 import health.countersign.member.citation.CitedContentCache;
+import health.countersign.member.citation.RestrictedCareFinder;
+import health.countersign.member.claim.BillingOfficeResolver;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
@@ -39,6 +42,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,9 +86,10 @@ record CitationApi(
      *
      * @param wanted the entry or change, for the audit log
      * @param visit the Encounter that the requester bills
+     * @param confidential whether the requester will make its claim confidential if the entry is restricted
      */
     private record Request(
-            String wanted, Optional<FhirReference> visit, Function<CitationProofIssuer, Citation> citing) {}
+            String wanted, Optional<FhirReference> visit, Function<CitationProofIssuer, Citation> citing, boolean confidential) {}
 
     private void ofChange(RoutingContext context) {
         Caller caller = BearerAuthHandler.caller(context, ApiScopes.CITE);
@@ -96,7 +101,7 @@ record CitationApi(
         Request request = new Request(
                 change.hex(),
                 RequestParameterParser.visit(context),
-                issuer -> issuer.cite(card, caller.organization(), change, entry, fields));
+                issuer -> issuer.cite(card, caller.organization(), change, entry, fields), false);
         respondWithOne(context, caller, card, request);
     }
 
@@ -110,7 +115,7 @@ record CitationApi(
             throw Problems.malformed("'reference' must be a reference within the card, such as Encounter/123.");
         }
         CitationQuery query = new CitationQuery(reference, RequestParameterParser.visit(context));
-        respondWithOne(context, caller, card, request(caller, card, query, fields));
+        respondWithOne(context, caller, card, request(caller, card, query, fields, false));
     }
 
     private void ofBatch(RoutingContext context) {
@@ -120,29 +125,39 @@ record CitationApi(
         if (fields.contains(DisclosableField.CONTENT)) {
             throw Problems.malformed("'fields' must not include 'content' here. Request each such citation singly.");
         }
-        JsonBodyParser.tree(context)
-                .map(CitationBatch::of)
+        boolean confidential = "true".equals(context.request().getParam("confidential"));
+        JsonBodyParser.tree(context).map(CitationBatch::of)
                 .compose(batch -> cite(
                         context,
                         caller,
                         card,
                         batch.entries().stream()
-                                .map(query -> request(caller, card, query, fields))
+                                .map(query -> request(caller, card, query, fields, confidential))
                                 .toList(),
                         batch.after()))
-                .compose(results -> send(
-                        context,
-                        Map.of(
-                                "results",
-                                results.stream().map(CitationResult::tree).toList())))
+                .compose(results -> store.read(session -> batchResponse(session, caller, card, results)))
+                .compose(response -> send(context, response))
                 .onFailure(context::fail);
     }
 
-    private static Request request(Caller caller, CardId card, CitationQuery query, Set<DisclosableField> fields) {
+    /** The billing office may not have seen the latest label yet, so the response tells it to check its claim. */
+    private Object batchResponse(SqlSession session, Caller caller, CardId card, List<CitationResult> results) {
+        Map<String, Object> response = new HashMap<>();
+        response.put("results", results.stream().map(CitationResult::tree).toList());
+        if (!new RestrictedCareFinder(session).writtenBy(self.id(), card).isEmpty()
+                && new BillingOfficeResolver(self, session, caller.requestTime())
+                        .of(card, Confidentiality.RESTRICTED)
+                        .contains(caller.organization())) {
+            response.put("restricted", true);
+        }
+        return response;
+    }
+
+    private static Request request(Caller caller, CardId card, CitationQuery query, Set<DisclosableField> fields, boolean confidential) {
         return new Request(
                 query.reference().text(),
                 query.visit(),
-                issuer -> issuer.cite(card, caller.organization(), query.reference(), fields));
+                issuer -> issuer.cite(card, caller.organization(), query.reference(), fields), confidential);
     }
 
     private void respondWithOne(RoutingContext context, Caller caller, CardId card, Request request) {
@@ -202,7 +217,10 @@ record CitationApi(
             boolean mayWait) {
         long start = System.nanoTime();
         CitationProofIssuer issuer = new CitationProofIssuer(self, session, contents, caller.requestTime());
-        boolean behind = after.filter(change -> !new CommittedChangeTable(session).isCommitted(change, card))
+        if (requests.get(0).confidential()) {
+ issuer.forConfidentialClaims();
+ }
+ boolean behind = after.filter(change -> !new CommittedChangeTable(session).isCommitted(change, card))
                 .isPresent();
         List<CitationResult> results = new ArrayList<>();
         for (Request request : requests) {

@@ -1516,6 +1516,7 @@ paths:
         Returns the visits (Encounters) in a date range that involve one of the given providers. The search covers this
         card and its linked cards. If several visits match, the service prefers, in this order: visits that match
         `number`, visits with the provider that comes first in the request, and visits that span the whole date range.
+        Only its author and the card's billing office find a restricted visit.
 
         The caller's organization must be a party of the card, and must be allowed either to write claims or to read the
         `medical` section. If this organization may not read that section, the service forwards its own callers'
@@ -1575,6 +1576,9 @@ paths:
                           type: string
                           description: The reference by which a claim identifies the visit at any organization.
                         start: {type: string, description: The start time of the visit.}
+                  withheld:
+                    type: string
+                    description: Explains why a restricted visit cannot be billed. The list is then empty.
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403":
@@ -1651,6 +1655,12 @@ paths:
         - $ref: "#/components/parameters/Reason"
         - $ref: "#/components/parameters/Prefer"
         - $ref: "#/components/parameters/Purpose"
+        - name: confidential
+          in: query
+          description: |
+            Whether the citations are for a claim that will be confidential if it cites a restricted entry. This
+            organization and the card's billing office can then cite this organization's restricted entries.
+          schema: {type: boolean, default: false}
       requestBody:
         required: true
         content:
@@ -1686,6 +1696,9 @@ paths:
                 type: object
                 required: [results]
                 properties:
+                  restricted:
+                    type: boolean
+                    description: Tells the card's billing office to check its claim at `/v1/cards/{card}/claim-checks`.
                   results:
                     type: array
                     minItems: 1
@@ -1703,6 +1716,71 @@ paths:
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/cards/{card}/claim-checks:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: checkClaims
+      tags: [Citations]
+      summary: Ask whether claims are confidential
+      description: |
+        Compares claims with the restricted entries that this organization wrote for the patient. Only the card's
+        billing office may ask, and its service does so automatically. Each answer is recorded in the audit log.
+      security: [{token: ["citations:read"]}]
+      parameters: [$ref: "#/components/parameters/Purpose"]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [claims]
+              additionalProperties: false
+              properties:
+                claims:
+                  type: array
+                  minItems: 1
+                  items:
+                    type: object
+                    required: [references, diagnoses, services]
+                    additionalProperties: false
+                    properties:
+                      references:
+                        description: The clinical entries to which the claim refers, as `Type/id`.
+                        type: array
+                        items: {type: string}
+                      diagnoses:
+                        description: For each diagnosis, its codes as `system|code`.
+                        type: array
+                        items: {type: array, items: {type: string}}
+                      services:
+                        description: For each procedure, drug or other item, its codes as `system|code`.
+                        type: array
+                        items: {type: array, items: {type: string}}
+                committed: {type: boolean, description: Whether the claims are already on the card.}
+            example:
+              claims: [{references: [Encounter/e1], diagnoses: [["http://hl7.org/fhir/sid/icd-10-cm|M54.5"]], services: []}]
+      responses:
+        "200":
+          description: One result for each claim, in the order of the request. It is empty for an ordinary claim.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [results]
+                properties:
+                  results:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        level: {type: string, enum: [R, V]}
+                        certain: {type: boolean, description: False if a restricted fact merely cannot be ruled out.}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
   /v1/cards/{card}/changes/{change}/citation:

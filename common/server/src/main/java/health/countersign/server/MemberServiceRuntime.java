@@ -36,6 +36,7 @@ import health.countersign.member.readmodel.StaleProposalExpirer;
 import health.countersign.member.readmodel.StartupEndOffsets;
 import health.countersign.member.report.FindingCatalog;
 import health.countersign.member.report.ProposalStatusRenderer;
+import health.countersign.member.restriction.ClaimRestrictionProposer;
 import health.countersign.member.restriction.RestrictionChangeProposer;
 import health.countersign.member.reviewer.BrokerTimeRequestResponder;
 import health.countersign.member.reviewer.ReviewHandler;
@@ -130,6 +131,7 @@ public final class MemberServiceRuntime {
     private final StaleProposalExpirer lostOutcomes;
     private final LedgerFollowerService follower;
     private final Submitter submitter;
+    private final ClaimCitationCollector citations;
     private final FailedProposalRetryScheduler failedProposalRetryScheduler;
     private final DuplicateCardLinkingTask cardLinker;
     private final Retransmitter retransmitter;
@@ -185,6 +187,7 @@ public final class MemberServiceRuntime {
         this.endpoints = new MemberUrlAndTokenKeyRegistry(self.id(), self::epoch);
         this.attachments =
                 new AttachmentDownloader(self, memberContext, files, attachmentClient(), reviewer, submitter);
+        this.citations = ClaimCitationCollector.of(vertx, self, store, outbound(), ApiScopes.CITE);
         SharedApiDependencies apiContext = apiContext(rules);
         this.api = restApi(apiContext);
         this.fhir = new FhirApi(apiContext, dependencies.fhir());
@@ -204,7 +207,7 @@ public final class MemberServiceRuntime {
                 self,
                 store,
                 new SubmissionComponents(
-                        ClaimCitationCollector.of(vertx, self, store, outbound(), ApiScopes.CITE), submitter),
+                        citations, submitter),
                 waiters,
                 dependencies.clock(),
                 new ProposalStatusRenderer(self, new FindingCatalog(rules.catalog())),
@@ -264,7 +267,8 @@ public final class MemberServiceRuntime {
                     keys.start(group + ".keys", caughtUp);
                     new RestrictionChangeProposer(self, store, submitter, dependencies.clock())
                             .start(periodicTasks, caughtUp);
-                    new DirectorySharingTask(self, store, submitter, dependencies.clock())
+                    new ClaimRestrictionProposer(self, store, submitter, citations, dependencies.clock()).start(periodicTasks, caughtUp);
+ new DirectorySharingTask(self, store, submitter, dependencies.clock())
                             .start(periodicTasks, caughtUp);
                     amendments.start();
                     receipts.start(periodicTasks);

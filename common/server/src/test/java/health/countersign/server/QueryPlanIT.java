@@ -40,6 +40,7 @@ class QueryPlanIT extends MemberApiTestBase {
             "repeats",
             "loose_files",
             "restriction_checks",
+            "claim_checks",
             "export_jobs",
             // Rows for erasures and invalid transactions, which are rare.
             "erasures",
@@ -90,6 +91,7 @@ class QueryPlanIT extends MemberApiTestBase {
             "FROM repeats r",
             "FROM outbox o",
             "FROM restriction_checks",
+            "FROM claim_checks",
             "FROM erasures WHERE scrubbed = 0",
             "FROM loose_files",
             "FROM missing_contents m");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Parties;
+import health.countersign.member.submit.BilledCare;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;
@@ -43,7 +44,7 @@ public record RequestedResourceWrite(
                 writes.stream().map(RequestedResourceWrite::entry).toList(),
                 writes.stream().map(RequestedResourceWrite::resource).toList(),
                 Set.of(),
-                List.of(),
+                BilledCare.NONE,
                 bases,
                 Set.of(),
                 DEADLINE,

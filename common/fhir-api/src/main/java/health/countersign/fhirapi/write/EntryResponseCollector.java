@@ -3,6 +3,7 @@ package health.countersign.fhirapi.write;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.fhirapi.plan.BundleRequest.Kind;
 import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
 import health.countersign.fhirapi.plan.RequestedResourceWrite;
@@ -10,6 +11,7 @@ import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.response.WrittenVersion;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.http.Problem;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.ProposalGroupFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -19,6 +21,7 @@ import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -115,6 +118,21 @@ final class EntryResponseCollector {
                                 .collect(Collectors.toMap(
                                         WrittenVersion::entry, written -> written, (earlier, later) -> later)))
                 .onSuccess(all -> indexes.forEach(index -> results.put(index, written(index, all))))
+                .compose(all -> addClaimNotices(indexes, change));
+    }
+
+    private Future<Void> addClaimNotices(List<Integer> indexes, ChangeId change) {
+        if (indexes.stream().map(bundle::write).noneMatch(write -> Confidentiality.NORMAL.appliesTo(
+                ResourceSectionTable.r4().sectionOf(write.card(), write.entry().type())))) {
+            return Future.succeededFuture();
+        }
+        return store.read(session -> {
+                    Map<String, ClaimConfidentialityNotice> notices = new HashMap<>();
+                    new ProposalGroupFinder(session).upTo(change).forEach(part -> notices.putAll(ClaimConfidentialityNotice.of(session, part)));
+                    return notices;
+                })
+                .onSuccess(notices -> indexes.forEach(index -> Optional.ofNullable(notices.get(bundle.write(index).entry().name()))
+                        .ifPresent(notice -> notice.addTo(results.get(index)))))
                 .mapEmpty();
     }
 

@@ -4,6 +4,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.write.BundleExecutor.Completion;
+import health.countersign.member.submit.MixedAudienceProblem;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Future;
 import java.util.List;
@@ -56,13 +57,33 @@ record TransactionBundleWriter(
                 return follow(groups, submitted.change(), next);
             }
             if (result instanceof SubmitResult.Refused refused) {
-                return Future.failedFuture(refused.cause());
+                return writeInParts(groups, refused, next);
             }
             if (result instanceof SubmitResult.ResourcePending pending) {
                 return awaitOther(pending.change());
             }
             return Future.succeededFuture(Completion.PLAN_OBSOLETE);
         });
+    }
+
+    /** Only the signer knows which billing entries are confidential. If it reports parts, each becomes a change. */
+    private Future<Completion> writeInParts(List<List<Integer>> groups, SubmitResult.Refused refused, List<List<Integer>> next) {
+        List<List<?>> parts = MixedAudienceProblem.parts(refused.problem());
+        List<List<Integer>> split = groups.stream().flatMap(group -> split(group, parts).stream()).toList();
+        if (split.size() == groups.size()) {
+            return Future.failedFuture(refused.cause());
+        }
+        return TransactionAtomicityCheck.of(split, bundle.plan().writes(), writer.supports(ProtocolFeature.GROUPS))
+                .<Future<Completion>>map(problem -> Future.failedFuture(problem.exception()))
+                .orElseGet(() -> writeAtomically(split, next));
+    }
+
+    private List<List<Integer>> split(List<Integer> group, List<List<?>> parts) {
+        List<List<Integer>> split = parts.stream()
+                .map(names -> group.stream().filter(index -> names.contains(bundle.write(index).entry().name())).toList())
+                .filter(part -> !part.isEmpty())
+                .toList();
+        return split.isEmpty() ? List.of(group) : split;
     }
 
     /**

@@ -43,6 +43,11 @@ public record FieldPath(List<List<String>> alternatives) {
         return locate(resource).map(LocatedNode::node);
     }
 
+    /** Returns the nodes that any of the alternatives selects. */
+    public Stream<JsonNode> union(JsonNode resource) {
+        return alternatives.stream().flatMap(fields -> new FieldPath(List.of(fields)).all(resource));
+    }
+
     public Optional<JsonNode> first(JsonNode resource) {
         List<LocatedNode> found = select(resource);
         return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0).node());

@@ -4,10 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Confidentiality;
+import health.countersign.domain.Header;
+import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.Section;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.rules.resource.GuardianConsent;
 import health.countersign.rules.resource.PermittingConsent;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CommittedEntryFinder;
@@ -31,6 +36,7 @@ final class GuardianFilter {
     private final String guardian;
     private final Instant now;
     private final Map<CardId, Optional<Confidentiality>> allowedLevels = new HashMap<>();
+    private final Map<ChangeId, Optional<Confidentiality>> claimLevels = new HashMap<>();
 
     GuardianFilter(SqlSession session, String guardian, Instant now) {
         this.session = session;
@@ -46,7 +52,7 @@ final class GuardianFilter {
 
     /** Returns whether the guardian may read both this version and the current version of its entry. */
     boolean allows(AuthoredEntry entry) {
-        return Stream.of(level(entry.body()), currentLevel(entry))
+        return Stream.of(level(entry.body()), currentLevel(entry), claimLevel(entry))
                 .flatMap(Optional::stream)
                 .allMatch(level -> allows(entry.card(), level));
     }
@@ -56,6 +62,27 @@ final class GuardianFilter {
                 .computeIfAbsent(card, this::allowedLevel)
                 .filter(allowed -> allowed.includes(level))
                 .isPresent();
+    }
+
+    /** A confidential claim needs no label, so its level comes from the headers of its current and pending versions. */
+    private Optional<Confidentiality> claimLevel(AuthoredEntry entry) {
+        ResourceSectionTable sections = ResourceSectionTable.r4();
+        if (!sections.supports(entry.type()) || !Confidentiality.NORMAL.appliesTo(sections.sectionOf(entry.type()))) {
+            return Optional.empty();
+        }
+        return new EntryTable(session)
+                .liveVersions(entry.card(), entry.id(), true).stream()
+                        .map(EntryTable.LiveVersion::version)
+                        .filter(version -> version.type().equals(entry.type()))
+                        .flatMap(version -> claimLevels.computeIfAbsent(version.change(), this::claimLevel).stream())
+                        .max(Comparator.naturalOrder());
+    }
+
+    private Optional<Confidentiality> claimLevel(ChangeId change) {
+        return RestrictedEntryAccess.findHeader(session, change)
+                .filter(Header::isConfidentialClaim)
+                .flatMap(Header::audience)
+                .map(RestrictedAudience::level);
     }
 
     private Optional<Confidentiality> currentLevel(AuthoredEntry entry) {

@@ -5,7 +5,6 @@ import health.countersign.domain.Amendment;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
-import health.countersign.domain.Section;
 import health.countersign.fhir.search.IndexedSearchValues;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
@@ -279,11 +278,10 @@ public final class ResourceAccessPolicy {
 
     /** Returns whether to warn the caller about missing content. Withheld content is not missing. */
     public boolean reports(MissingContentTable.MissingContent missing) {
-        return missing.section() != Section.MEDICAL
-                || new CommittedChangeTable(session())
-                        .find(missing.change())
-                        .map(change -> change.evidence().header())
-                        .filter(header -> isWithheld(header) || conceals(header))
-                        .isEmpty();
+        return new CommittedChangeTable(session())
+                .find(missing.change())
+                .map(change -> change.evidence().header())
+                .filter(header -> !header.isPayerRestricted() && (isWithheld(header) || conceals(header)))
+                .isEmpty();
     }
 }

@@ -176,10 +176,10 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
         return nonParties.isEmpty() && named.isEmpty();
     }
 
-    /** Returns the audience of a labeled change without its author. The set is empty for any other change. */
+    /** Returns the audience of a medical change without its author. The set is empty for any other change. */
     private static Set<OrganizationId> namedReaders(Header header) {
         return header.audience().stream()
-                .filter(audience -> !header.isPayerRestricted())
+                .filter(audience -> header.section() == Section.MEDICAL)
                 .flatMap(audience -> audience.members().stream())
                 .filter(member -> !member.equals(header.author()))
                 .collect(Collectors.toCollection(HashSet::new));

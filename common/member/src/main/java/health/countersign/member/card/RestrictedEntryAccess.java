@@ -21,7 +21,7 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
     /**
      * Returns whether a change's confidentiality level allows an organization to read the change. A committed
      * restricted change may be read by its audience, and by the organizations that the patient currently names. A claim
-     * may be read by every organization except the other insurers.
+     * may be read by every organization except the other insurers, and a confidential claim only by its audience.
      */
     public boolean mayRead(Proposal change, OrganizationId organization, Instant now) {
         Header header = change.header();
@@ -52,6 +52,9 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
     }
 
     private boolean mayJoinAudience(Header header, OrganizationId organization, Instant now) {
+        if (header.isConfidentialClaim()) {
+            return false;
+        }
         return header.isPayerRestricted()
                 ? !new PayerAudience(self.epoch()).readsOnlyOwnClaims(organization)
                 : new ConsentAccessEvaluator(self, session, header.card())

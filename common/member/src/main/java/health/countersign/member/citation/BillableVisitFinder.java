@@ -5,12 +5,17 @@ import static health.countersign.fhir.value.FieldPath.each;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
+import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.member.claim.BillingOfficeResolver;
+import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -71,8 +76,49 @@ public record BillableVisitFinder(LocalMember self, SqlSession session, Instant 
      *   <li>visits with the provider that comes earliest in the query's list
      *   <li>visits that span the whole date range
      * </ol>
+     *
+     * <p>Only its author and the billing office find a restricted visit.
      */
-    public List<BillableVisit> find(CardId card, OrganizationId requester, BillableVisitQuery query) {
+    public VisitSearchResult find(CardId card, OrganizationId requester, BillableVisitQuery query) {
+        List<PastVisit> matches = bestMatches(card, requester, query);
+        if (!self.epoch().allowsConfidentialClaims()
+                && matches.stream().anyMatch(visit -> header(visit).audience().isPresent())) {
+            return VisitSearchResult.withheld(
+                    ConfidentialCare.featureMissing().problem().detail());
+        }
+        if (matches.isEmpty() && isUnnamedOffice(card, requester)) {
+            return VisitSearchResult.withheld("The visit may be restricted. To bill a restricted visit, " + requester
+                    + " needs a Consent that names it as a reader of restricted entries, because it is not the card's"
+                    + " only billing office.");
+        }
+        return new VisitSearchResult(
+                matches.stream()
+                        .map(visit -> new BillableVisit(
+                                visit.reference(),
+                                visit.tree.at("/period/start").asText()))
+                        .sorted(Comparator.comparing(BillableVisit::start).thenComparing(BillableVisit::reference))
+                        .toList(),
+                Optional.empty());
+    }
+
+    /** The result depends only on headers, so it reveals nothing about the restricted entries. */
+    private boolean isUnnamedOffice(CardId card, OrganizationId requester) {
+        return self.document().writes(requester, Section.BILLING)
+                && self.epoch().announcesWithheldEntries()
+                && new RestrictedCareFinder(session)
+                        .writtenBy(self.id(), card).values().stream().anyMatch(header -> !mayBill(requester, header));
+    }
+
+    private boolean mayBill(OrganizationId requester, Header restricted) {
+        return RestrictedCareFinder.mayBill(new BillingOfficeResolver(self, session, now), requester, restricted);
+    }
+
+    private Header header(PastVisit visit) {
+        return RestrictedEntryAccess.findHeader(session, new ResourceRepository(session).change(visit.resource))
+                .orElseThrow();
+    }
+
+    private List<PastVisit> bestMatches(CardId card, OrganizationId requester, BillableVisitQuery query) {
         List<Predicate<PastVisit>> providers = Stream.concat(
                         query.providers().stream().map(this::namesProvider),
                         query.author().stream().map(this::isWrittenBy))
@@ -89,7 +135,7 @@ public record BillableVisitFinder(LocalMember self, SqlSession session, Instant 
                         .filter(visit -> isVisibleTo(visit.resource, requester))
                         .filter(visit -> new EntryTable(session)
                                 .current(visit.resource.card(), Optional.of(ENCOUNTER), visit.resource.id())
-                                .filter(disclosure::mayDisclose)
+                                .filter(entry -> disclosure.mayDisclose(entry) || mayBill(requester, header(visit)))
                                 .isPresent())
                         .toList();
         matches = prefer(
@@ -97,11 +143,7 @@ public record BillableVisitFinder(LocalMember self, SqlSession session, Instant 
         for (Predicate<PastVisit> provider : providers) {
             matches = prefer(matches, provider);
         }
-        return prefer(matches, visit -> !visit.first.isAfter(query.from()) && !visit.last.isBefore(query.to())).stream()
-                .map(visit -> new BillableVisit(
-                        visit.reference(), visit.tree.at("/period/start").asText()))
-                .sorted(Comparator.comparing(BillableVisit::start).thenComparing(BillableVisit::reference))
-                .toList();
+        return prefer(matches, visit -> !visit.first.isAfter(query.from()) && !visit.last.isBefore(query.to()));
     }
 
     private static List<PastVisit> prefer(List<PastVisit> visits, Predicate<PastVisit> better) {

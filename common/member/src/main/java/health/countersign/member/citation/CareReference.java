@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.RequiredCitationFinder;
+import health.countersign.rules.rule.UniquenessKeyBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,16 @@ record CareReference(FhirReference reference, String pointer, List<FhirReference
     /** Returns whether the claim only mentions the entry in support, so that reviewers may accept it uncited. */
     boolean isSupporting() {
         return pointer.contains("/diagnosis/") || pointer.contains("/supportingInfo/");
+    }
+
+    /** Returns whether the claim certainly does not bill the entry, so that it can be submitted without a citation. */
+    boolean isOptional() {
+        return pointer.contains("/diagnosis/")
+                || (isSupporting()
+                        && reference
+                                .type()
+                                .filter(type -> !UniquenessKeyBuilder.isBillable(type))
+                                .isPresent());
     }
 
     /** Returns the query that names the visit with the given index, or no visit if the claim has none. */

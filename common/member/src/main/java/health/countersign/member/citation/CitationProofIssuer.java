@@ -12,6 +12,8 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
+import health.countersign.member.claim.BillingOfficeResolver;
+import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
@@ -35,6 +37,7 @@ import java.util.Set;
  * Issues citations. A citation discloses selected fields of a committed change, with Merkle proofs.
  *
  * <p>Restricted entries, and other organizations' entries on a locked card, are treated as if they did not exist.
+ * The exception is {@link #forConfidentialClaims}.
  *
  * <p>The requester must be one of the organizations that share the card. For selected fields, it needs permission
  * either to write claims or to read the change's section. For the whole content, it needs permission to read the
@@ -47,6 +50,7 @@ public final class CitationProofIssuer {
     private final SqlSession session;
     private final CitedContentCache contents;
     private final PeerDisclosurePolicy disclosure;
+    private boolean citesRestricted;
     /** The results of the history check, which parses a whole change if the requester joined the card later. */
     private final Map<HistoryAccess, Boolean> granted = new HashMap<>();
 
@@ -65,6 +69,31 @@ public final class CitationProofIssuer {
         this.contents = contents;
     }
 
+    /**
+     * Lets this organization and its billing office cite its own restricted entries, and returns this issuer. Reviewers
+     * refuse such a citation in any claim that is not confidential.
+     */
+    public CitationProofIssuer forConfidentialClaims() {
+        citesRestricted = true;
+        return this;
+    }
+
+    /**
+     * Returns whether an entry is restricted, and the requester may cite it in a confidential claim.
+     *
+     * @throws ProblemException 422 if only the missing protocol feature prevents that
+     */
+    boolean mayCiteRestricted(EntryVersion entry, OrganizationId requester) {
+        Header header = proposal(entry.change()).orElseThrow().header();
+        boolean entitled = citesRestricted
+                && RestrictedCareFinder.mayBill(
+                        new BillingOfficeResolver(self, session, disclosure.now()), requester, header);
+        if (entitled && !self.epoch().allowsConfidentialClaims()) {
+            throw ConfidentialCare.featureMissing();
+        }
+        return entitled;
+    }
+
     /** Returns the committed version of the entry that a reference points to. */
     public EntryVersion find(CardId card, OrganizationId requester, FhirReference reference) {
         disclosure.requireShared(card, requester);
@@ -76,7 +105,8 @@ public final class CitationProofIssuer {
         return new EntryTable(session)
                 .current(card, reference.type(), reference.id())
                 .or(() -> findByGlobalId(card, reference))
-                .filter(entry -> isEntitled(requester, entry.section()) && mayDisclose(entry))
+                .filter(entry -> isEntitled(requester, entry.section())
+                        && (mayDisclose(entry) || mayCiteRestricted(entry, requester)))
                 .orElseThrow(() -> notConfirmed().exception());
     }
 
@@ -169,7 +199,8 @@ public final class CitationProofIssuer {
         boolean export = requester.equals(self.id()) && fields.contains(DisclosableField.CONTENT);
         if (disclosure.isLocked(header)
                 || (!export
-                        && entry.filter(version -> disclosure.isConfidential(header, version))
+                        && entry.filter(version -> disclosure.isConfidential(header, version)
+                                        && !mayCiteRestricted(version, requester))
                                 .isPresent())) {
             throw Problems.notFound();
         }

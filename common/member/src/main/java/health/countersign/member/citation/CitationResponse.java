@@ -3,6 +3,7 @@ package health.countersign.member.citation;
 import health.countersign.domain.Citation;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import java.util.Map;
@@ -24,6 +25,8 @@ record CitationResponse(OrganizationId by, Status status, Optional<Citation> cit
         OUTSIDE_VISIT,
         /** The entry does not exist, or must not be disclosed. */
         REFUSED,
+        /** The entry is restricted, and the consortium has not enabled confidential claims. */
+        RESTRICTED,
         /** The organization cannot give a valid response now. */
         UNAVAILABLE,
         /** The organization did not respond in time. If it is overloaded, a longer timeout may help. */
@@ -80,7 +83,11 @@ record CitationResponse(OrganizationId by, Status status, Optional<Citation> cit
                 .strip()
                 .replaceFirst("\\.$", "");
         Status status =
-                BilledVisitCheck.OUTSIDE_VISIT.equals(problem.get("code")) ? Status.OUTSIDE_VISIT : Status.REFUSED;
+                switch (String.valueOf(problem.get("code"))) {
+                    case BilledVisitCheck.OUTSIDE_VISIT -> Status.OUTSIDE_VISIT;
+                    case ConfidentialCare.FEATURE_MISSING -> Status.RESTRICTED;
+                    default -> Status.REFUSED;
+                };
         boolean unavailable =
                 httpStatus >= SERVER_ERROR || httpStatus == UNAUTHENTICATED || httpStatus == TOO_MANY_REQUESTS;
         return new CitationResponse(by, unavailable ? Status.UNAVAILABLE : status, Optional.empty(), cause);

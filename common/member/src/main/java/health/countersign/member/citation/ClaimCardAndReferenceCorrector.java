@@ -61,7 +61,7 @@ record ClaimCardAndReferenceCorrector(SqlSession session) {
                 entries,
                 entries.stream().map(Content.Entry::resource).toList(),
                 claims.facts(),
-                claims.citations(),
+                claims.care(),
                 claims.bases(),
                 claims.requires(),
                 claims.deadline(),

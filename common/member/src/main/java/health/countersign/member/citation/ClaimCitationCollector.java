@@ -2,11 +2,13 @@ package health.countersign.member.citation;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.DisclosableField;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
+import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.ProblemException;
@@ -15,7 +17,6 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,8 @@ public final class ClaimCitationCollector {
     @FunctionalInterface
     public interface Completer {
         /**
-         * Adds proof that each billed clinical entry was committed. No proof is requested if this organization is not
+         * Adds proof that each billed clinical entry was committed, and marks the entries that concern confidential
+         * care. No proof is requested if this organization is not
          * allowed to write claims, because the submission will be rejected anyway.
          */
         Future<Submission> complete(Submission submission);
@@ -81,7 +83,31 @@ public final class ClaimCitationCollector {
             Optional<String> purpose, Cancellation cancellation, Cancellation overdue, Instant now) {
         Optional<RemoteCitationFetcher> fetcher =
                 peers.map(service -> new RemoteCitationFetcher(service, purpose, cancellation, overdue));
-        return submission -> complete(submission, fetcher, now);
+        ClaimConfidentialityAssessor assessor = assessor(purpose, cancellation, now);
+        return submission -> Confidentiality.NORMAL.appliesTo(submission.section())
+                ? complete(submission, fetcher, now)
+                        .compose(cited -> assessor.assess(
+                                cited,
+                                fetcher.map(remote -> remote.restricting(submission.card()))
+                                        .orElse(Set.of()),
+                                false))
+                : Future.succeededFuture(submission);
+    }
+
+    /** Marks the entries that state restricted facts in submissions that repeat committed entries. */
+    public Future<List<Submission>> reassess(List<Submission> committed, Instant now) {
+        ClaimConfidentialityAssessor assessor = assessor(Optional.empty(), Cancellation.NEVER, now);
+        return SequentialFutures.map(committed, submission -> assessor.assess(submission, Set.of(), true));
+    }
+
+    private ClaimConfidentialityAssessor assessor(Optional<String> purpose, Cancellation cancellation, Instant now) {
+        return new ClaimConfidentialityAssessor(
+                self,
+                store,
+                (author, card, check) -> peers.map(
+                                service -> service.check(author, check, service.options(card, purpose, cancellation)))
+                        .orElseGet(() -> Future.succeededFuture(Optional.empty())),
+                now);
     }
 
     private Future<Submission> complete(Submission submission, Optional<RemoteCitationFetcher> fetcher, Instant now) {
@@ -108,19 +134,11 @@ public final class ClaimCitationCollector {
      * Returns the patient's visits that match a billing query. Asks the organizations that can read the card's medical
      * data, one by one, and returns the first successful response.
      */
-    public Future<List<BillableVisit>> visits(
+    public Future<VisitSearchResult> visits(
             CardId card, BillableVisitQuery query, Optional<String> purpose, Cancellation cancellation, Instant now) {
         return store.read(cancellation, session -> MedicalReaderList.of(self, session, card, now))
-                .compose(readers -> peers.map(service -> service.visits(
-                                readers,
-                                query,
-                                new RemoteCitationClient.Options(
-                                        card,
-                                        readers.latestChange(),
-                                        purpose,
-                                        service.timeout(),
-                                        () -> Duration.ZERO,
-                                        cancellation)))
+                .compose(readers -> peers.map(
+                                service -> service.visits(readers, query, service.options(card, purpose, cancellation)))
                         .orElseGet(() -> Future.failedFuture(PeerCitationService.NO_VISIT_READER))
                         .recover(failure -> Future.failedFuture(new ProblemException(
                                         503,
@@ -133,16 +151,21 @@ public final class ClaimCitationCollector {
 
     /**
      * Builds a citation (proof that an entry was committed) for each referenced entry, using the local database.
-     * Uncommitted entries and restricted entries are skipped. The claim's reviewers decide whether to accept a claim
+     * Uncommitted entries and other organizations' restricted entries are skipped.
+     * The claim's reviewers decide whether to accept a claim
      * that lacks some citations.
      */
     private List<Citation> citeLocally(SqlSession session, CardId card, List<CareReference> care, Instant now) {
         EntryTable entries = new EntryTable(session);
-        CitationProofIssuer issuer = new CitationProofIssuer(self, session, contents, now);
+        CitationProofIssuer issuer = new CitationProofIssuer(self, session, contents, now).forConfidentialClaims();
         return care.stream()
-                .map(CareReference::reference)
-                .flatMap(reference -> entries.current(card, reference.type(), reference.id()).stream())
-                .filter(entry -> entry.section() == Section.MEDICAL && issuer.mayDisclose(entry))
+                .flatMap(each -> entries
+                        .current(card, each.reference().type(), each.reference().id())
+                        .stream()
+                        .filter(entry -> entry.section() == Section.MEDICAL)
+                        .filter(entry -> issuer.mayDisclose(entry)
+                                || ((self.epoch().allowsConfidentialClaims() || !each.isOptional())
+                                        && issuer.mayCiteRestricted(entry, self.id()))))
                 .map(entry -> issuer.cite(card, self.id(), entry.change(), entry.position(), FIELDS))
                 .toList();
     }

@@ -2,6 +2,7 @@ package health.countersign.member.citation;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
@@ -27,8 +28,11 @@ import java.util.stream.Stream;
  * patient has excluded come last.
  *
  * @param latestChange the card's most recent committed medical change
+ * @param restricting the organizations that have restricted entries of the patient, which no other one can supply.
+ *     They come first in {@code organizations}.
  */
-record MedicalReaderList(List<OrganizationId> organizations, Optional<ChangeId> latestChange) {
+record MedicalReaderList(
+        List<OrganizationId> organizations, Optional<ChangeId> latestChange, List<OrganizationId> restricting) {
     static MedicalReaderList of(LocalMember self, SqlSession session, CardId card, Instant now) {
         List<StoredProposal.Summary> changes = new ProposalTable(session)
                 .ofCard(card).stream()
@@ -43,11 +47,24 @@ record MedicalReaderList(List<OrganizationId> organizations, Optional<ChangeId> 
                         self.epoch().isParty(parties, id) && self.document().reads(id, Section.MEDICAL));
         // An excluded organization has locked its copy, so it would deny that the entries of other authors exist.
         CardRestrictions restrictions = CardRestrictions.committed(session, card, now);
+        List<OrganizationId> restricting = new RestrictedCareFinder(session)
+                .of(card).values().stream()
+                        .map(Header::author)
+                        .distinct()
+                        .filter(author -> self.epoch().isParty(parties, author) && !restrictions.excludes(author))
+                        .toList();
         return new MedicalReaderList(
-                Stream.concat(changes.stream().map(StoredProposal.Summary::author), readers)
+                Stream.of(restricting.stream(), changes.stream().map(StoredProposal.Summary::author), readers)
+                        .flatMap(ids -> ids)
                         .distinct()
                         .sorted(Comparator.comparing(restrictions::excludes))
                         .toList(),
-                changes.stream().map(StoredProposal.Summary::change).findFirst());
+                changes.stream().map(StoredProposal.Summary::change).findFirst(),
+                restricting);
+    }
+
+    /** Returns a list with only one of the organizations. */
+    MedicalReaderList only(OrganizationId organization) {
+        return new MedicalReaderList(List.of(organization), latestChange, List.of());
     }
 }

@@ -1,11 +1,14 @@
 package health.countersign.member.citation;
 
+import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.citation.CitationResponse.Status;
 import health.countersign.member.citation.RemoteCitationClient.Options;
+import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
+import health.countersign.platform.http.Cancellation;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -14,6 +17,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
@@ -50,8 +54,45 @@ final class PeerCitationService {
         return timeout;
     }
 
-    /** Returns the last response to each query. The map is empty if no organization's address is known. */
+    /** Returns the options for a request that does not wait for a commit. */
+    Options options(CardId card, Optional<String> purpose, Cancellation cancellation) {
+        return new Options(card, Optional.empty(), purpose, timeout, () -> Duration.ZERO, cancellation, author -> {});
+    }
+
+    /** Works like {@link RemoteCitationClient#check}. Also returns empty if the organization's address is unknown. */
+    Future<Optional<List<Optional<ConfidentialCare>>>> check(OrganizationId author, ClaimCheck check, Options options) {
+        return http.hasEndpoint(author)
+                ? client(author).check(check, options.withTimeout(timeout.multipliedBy(SECOND_TIMEOUT_FACTOR)))
+                : Future.succeededFuture(Optional.empty());
+    }
+
+    private RemoteCitationClient client(OrganizationId owner) {
+        return clients.computeIfAbsent(owner, id -> new RemoteCitationClient(http, id));
+    }
+
+    /**
+     * Returns the best response to each query. The map is empty if no organization's address is known. Only its author
+     * can cite a restricted entry, so another organization's refusal is not final.
+     */
     Future<Map<CitationQuery, CitationResponse>> cite(
+            MedicalReaderList readers, List<CitationQuery> queries, Options options) {
+        return citeAtFirst(readers, queries, options)
+                .compose(responses -> SequentialFutures.each(readers.restricting(), author -> {
+                            List<CitationQuery> refused = queries.stream()
+                                    .filter(query -> responses.containsKey(query)
+                                            && responses.get(query).status() == Status.REFUSED
+                                            && !responses.get(query).by().equals(author))
+                                    .toList();
+                            return refused.isEmpty()
+                                    ? Future.<Void>succeededFuture()
+                                    : citeAtFirst(readers.only(author), refused, options)
+                                            .onSuccess(responses::putAll)
+                                            .<Void>mapEmpty();
+                        })
+                        .map(responses));
+    }
+
+    private Future<Map<CitationQuery, CitationResponse>> citeAtFirst(
             MedicalReaderList readers, List<CitationQuery> queries, Options options) {
         Map<CitationQuery, CitationResponse> responses = new HashMap<>();
         return failOver(readers, options, (client, attempt) -> {
@@ -67,9 +108,25 @@ final class PeerCitationService {
                 .map(responses);
     }
 
+    /**
+     * Searches for visits. Every organization with restricted entries must respond, because the others would offer an
+     * ordinary visit of the same day in place of a restricted one.
+     */
+    Future<VisitSearchResult> visits(MedicalReaderList readers, BillableVisitQuery query, Options options) {
+        List<OrganizationId> restricting =
+                readers.restricting().stream().filter(http::hasEndpoint).toList();
+        return SequentialFutures.map(restricting, author -> visitsAtFirst(readers.only(author), query, options))
+                .map(results -> VisitSearchResult.merge(results, query))
+                .compose(
+                        result -> result.visits().isEmpty() && result.withheld().isEmpty()
+                                ? visitsAtFirst(readers, query, options)
+                                : Future.succeededFuture(result));
+    }
+
     /** Returns the first successful response to a search for visits, or the last error if all requests fail. */
-    Future<List<BillableVisit>> visits(MedicalReaderList readers, BillableVisitQuery query, Options options) {
-        AtomicReference<Future<List<BillableVisit>>> last = new AtomicReference<>(Future.failedFuture(NO_VISIT_READER));
+    private Future<VisitSearchResult> visitsAtFirst(
+            MedicalReaderList readers, BillableVisitQuery query, Options options) {
+        AtomicReference<Future<VisitSearchResult>> last = new AtomicReference<>(Future.failedFuture(NO_VISIT_READER));
         return failOver(
                         readers,
                         options,
@@ -95,7 +152,7 @@ final class PeerCitationService {
             MedicalReaderList readers, Options options, BiFunction<RemoteCitationClient, Options, Future<Status>> ask) {
         Deque<Attempt> attempts = readers.organizations().stream()
                 .filter(http::hasEndpoint)
-                .map(id -> clients.computeIfAbsent(id, owner -> new RemoteCitationClient(http, owner)))
+                .map(this::client)
                 .map(client -> new Attempt(client, options))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         if (attempts.isEmpty()) {

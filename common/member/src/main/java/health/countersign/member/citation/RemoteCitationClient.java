@@ -10,6 +10,7 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
+import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.client.BoundedHttpClient.Reply;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -70,6 +72,7 @@ final class RemoteCitationClient {
      * @param purpose the caller's stated purpose of use
      * @param timeout the time limit for each response
      * @param commitWait supplies how much longer the service should wait for an entry that is not committed yet
+     * @param onRestricted is called with an organization that reports that it holds restricted entries of the patient
      */
     record Options(
             CardId card,
@@ -77,9 +80,10 @@ final class RemoteCitationClient {
             Optional<String> purpose,
             Duration timeout,
             Supplier<Duration> commitWait,
-            Cancellation cancellation) {
+            Cancellation cancellation,
+            Consumer<OrganizationId> onRestricted) {
         Options withTimeout(Duration other) {
-            return new Options(card, after, purpose, other, commitWait, cancellation);
+            return new Options(card, after, purpose, other, commitWait, cancellation, onRestricted);
         }
     }
 
@@ -109,16 +113,39 @@ final class RemoteCitationClient {
      * Requests the billable visits. The future fails with the cause if the organization is unavailable, has not been
      * upgraded, or refuses the request.
      */
-    Future<List<BillableVisit>> visits(BillableVisitQuery query, Options options) {
+    Future<VisitSearchResult> visits(BillableVisitQuery query, Options options) {
         String path = "/v1/cards/%s/visits?%s".formatted(options.card().value(), query.toQueryString());
         return inTurn(
                         options.cancellation(),
                         options.timeout(),
                         () -> client.withTimeout(options.timeout()).get(owner, path, purpose(options)))
                 .compose(reply -> reply.status() == 200
-                        ? Future.succeededFuture(BillableVisit.listOf(
+                        ? Future.succeededFuture(VisitSearchResult.of(
                                 StrictJson.read(reply.body().getBytes(), LIMITS)))
                         : Future.failedFuture("the organization's service returned HTTP status " + reply.status()));
+    }
+
+    /**
+     * Asks whether claims state restricted facts. Returns empty if the organization refuses to answer, or runs a
+     * release that cannot. The future fails if the organization is unavailable.
+     */
+    Future<Optional<List<Optional<ConfidentialCare>>>> check(ClaimCheck check, Options options) {
+        String path = "/v1/cards/%s/claim-checks".formatted(options.card().value());
+        Buffer body = Buffer.buffer(CanonicalJson.bytes(check.tree()));
+        return inTurn(
+                        options.cancellation(),
+                        options.timeout(),
+                        () -> client.withTimeout(options.timeout()).post(owner, path, purpose(options), body))
+                .compose(reply -> {
+                    if (reply.status() == 200) {
+                        Object tree = StrictJson.read(reply.body().getBytes(), LIMITS);
+                        return Future.succeededFuture(Optional.of(check.readResponse(owner, tree)));
+                    }
+                    return CitationResponse.refused(owner, reply.status(), Map.of())
+                                    .isTransient()
+                            ? Future.failedFuture("the organization's service returned HTTP status " + reply.status())
+                            : Future.succeededFuture(Optional.empty());
+                });
     }
 
     /**
@@ -146,12 +173,13 @@ final class RemoteCitationClient {
         int from = responses.size();
         List<CitationQuery> next = queries.subList(from, Math.min(queries.size(), from + CitationBatch.MAX_ENTRIES));
         Buffer body = Buffer.buffer(CanonicalJson.bytes(new CitationBatch(next, options.after()).tree()));
-        String path = "/v1/cards/%s/citations?%s".formatted(options.card().value(), FIELDS);
+        String path = "/v1/cards/%s/citations?%s&confidential=true"
+                .formatted(options.card().value(), FIELDS);
         return client.withTimeout(options.timeout())
                 .post(owner, path, headers(options), body)
                 .compose(reply -> BATCH_UNSUPPORTED.contains(reply.status())
                         ? citeSingly(next.iterator(), options, responses)
-                        : Future.succeededFuture(add(responses, read(reply, tree -> readBatch(next, tree)))))
+                        : Future.succeededFuture(add(responses, read(reply, tree -> readBatch(next, tree, options)))))
                 .map(available -> available && responses.size() < queries.size());
     }
 
@@ -220,7 +248,10 @@ final class RemoteCitationClient {
         }
     }
 
-    private List<CitationResponse> readBatch(List<CitationQuery> queries, Object tree) {
+    private List<CitationResponse> readBatch(List<CitationQuery> queries, Object tree, Options options) {
+        if (StrictObjectReader.of(tree).has("restricted")) {
+            options.onRestricted().accept(owner);
+        }
         List<StrictObjectReader> results = StrictObjectReader.of(tree).list("results", StrictObjectReader::of);
         if (results.isEmpty() || results.size() > queries.size()) {
             throw new MalformedException("/results", "the number of results does not match the request");

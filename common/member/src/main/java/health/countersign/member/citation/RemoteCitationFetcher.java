@@ -3,15 +3,19 @@ package health.countersign.member.citation;
 import health.countersign.domain.BoundedMap;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
+import health.countersign.domain.OrganizationId;
 import health.countersign.member.citation.RemoteCitationClient.Options;
+import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -34,6 +38,9 @@ final class RemoteCitationFetcher {
     private Optional<Long> waitUntil = Optional.empty();
 
     private boolean succeeded;
+
+    /** The organizations that have reported that they hold restricted entries of a card's patient. */
+    private final Map<CardId, Set<OrganizationId>> restricting = new HashMap<>();
 
     private record Key(CardId card, CitationQuery query) {}
 
@@ -62,7 +69,10 @@ final class RemoteCitationFetcher {
                 purpose,
                 peers.timeout(),
                 () -> Duration.ofNanos(until - System.nanoTime()),
-                cancellation);
+                cancellation,
+                author -> restricting
+                        .computeIfAbsent(card, key -> new HashSet<>())
+                        .add(author));
         Function<List<CitationQuery>, Future<Map<CitationQuery, CitationResponse>>> ask = queries -> {
             if (optional) {
                 cancellation.check();
@@ -76,6 +86,11 @@ final class RemoteCitationFetcher {
                         .flatMap(each -> citation(each, Optional.ofNullable(responses.get(each))).stream())
                         .toList())
                 .onSuccess(citations -> succeeded = true);
+    }
+
+    /** Returns the organizations that have asked to be consulted about the confidentiality of a card's claims. */
+    Set<OrganizationId> restricting(CardId card) {
+        return Set.copyOf(restricting.getOrDefault(card, Set.of()));
     }
 
     /** Names one visit of a claim after another, until the hospital confirms that an entry belongs to it. */
@@ -123,17 +138,23 @@ final class RemoteCitationFetcher {
     }
 
     /**
-     * Returns the citation in a response. Returns empty for a supporting entry of another visit, such as an earlier
-     * diagnosis. The claim is then submitted without that citation, and its reviewers report the gap.
+     * Returns the citation in a response. Returns empty for a supporting entry that is missing, is withheld or belongs
+     * to another visit. The claim is then submitted without that citation, and its reviewers report the gap.
      *
      * @throws ProblemException if the claim cannot be submitted without the citation
      */
     private static Optional<Citation> citation(CareReference care, Optional<CitationResponse> response) {
         Optional<Citation> citation = response.flatMap(CitationResponse::citation);
-        if (citation.isEmpty() && !(care.isSupporting() && isOutsideVisit(response))) {
-            throw problem(care, response).exception();
+        boolean isFinal = response.filter(received -> !received.isTransient()).isPresent();
+        if (citation.isPresent()
+                || (care.isSupporting() && isOutsideVisit(response))
+                || (care.isOptional() && isFinal)) {
+            return citation;
         }
-        return citation;
+        throw response.filter(received -> received.status() == CitationResponse.Status.RESTRICTED)
+                        .isPresent()
+                ? ConfidentialCare.featureMissing()
+                : problem(care, response).exception();
     }
 
     private static Problem problem(CareReference care, Optional<CitationResponse> response) {
@@ -145,9 +166,14 @@ final class RemoteCitationFetcher {
                         unavailable ? 503 : 409,
                         "citation-missing",
                         "Missing proof of the billed care",
-                        ("Cannot obtain proof of the billed care that is referenced at %s: %s. Try again, or"
+                        ("Cannot obtain proof of the billed care that is referenced at %s: %s. %s, or"
                                         + " supply the proof in the 'citations' field.")
-                                .formatted(care.pointer(), cause))
+                                .formatted(
+                                        care.pointer(),
+                                        cause,
+                                        unavailable
+                                                ? "Try again"
+                                                : "Check that the entry is committed and may be billed"))
                 .with(Map.of("reference", care.reference().text()));
         return unavailable ? problem.asRetryable() : problem;
     }

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.domain.TouchKey;
 import health.countersign.fhir.claim.ClaimAccount;
 import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.fhir.claim.Payer;
@@ -17,12 +19,16 @@ import health.countersign.member.access.FilteredPager;
 import health.countersign.member.access.PatientNameReader;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.PayerAudience;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.rules.rule.UniquenessKeyBuilder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.SectionKeyTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -207,7 +213,8 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                     FhirReference.of(visit.at("/partOf/reference").asText()).id();
             if (visit.path("status").asText().equals("finished")
                     && access.allows(entry)
-                    && Stream.of(entry.id(), entry.globalId(), parent).noneMatch(billed::contains)) {
+                    && Stream.of(entry.id(), entry.globalId(), parent).noneMatch(billed::contains)
+                    && Stream.of(entry.id(), parent).noneMatch(id -> isBilledConfidentially(card, id))) {
                 JsonNode end = visit.at(visit.path("period").has("end") ? "/period/end" : "/period/start");
                 rows.add(row(entry, visit, date(end, entry), isComplete)
                         .put("encounter", "Encounter/" + entry.name())
@@ -215,6 +222,18 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
             }
         }
         return rows;
+    }
+
+    /** The header of a withheld claim shows which visit it bills, because that prevents double billing. */
+    private boolean isBilledConfidentially(CardId card, String visit) {
+        SqlSession session = access.session();
+        return new SectionKeyTable(session)
+                .index(card, Section.BILLING)
+                .map(index -> TouchKey.of(index.array(), UniquenessKeyBuilder.billed("Encounter/" + visit)))
+                .flatMap(key -> new TouchVersionTable(session).current(card, key))
+                .flatMap(change -> RestrictedEntryAccess.findHeader(session, change))
+                .filter(header -> header.isConfidentialClaim() && access.isWithheld(header))
+                .isPresent();
     }
 
     /** A pharmacy's claim names the visit of its prescription, but does not bill that visit. */

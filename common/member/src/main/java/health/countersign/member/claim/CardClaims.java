@@ -6,6 +6,7 @@ import health.countersign.domain.Section;
 import health.countersign.fhir.claim.ClaimAccount;
 import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.rule.ClaimReplacementFinder;
 import health.countersign.store.ErasureTable;
@@ -37,6 +38,7 @@ public record CardClaims(
         ResourceRepository resources = new ResourceRepository(access.session());
         List<CurrentResourceVersion> stored = ClaimIndex.TYPES.stream()
                 .flatMap(type -> resources.ofCard(card, type).stream())
+                .filter(entry -> !isConcealed(access, entry))
                 .sorted(Comparator.comparing(CurrentResourceVersion::version))
                 .toList();
         Map<String, CurrentResourceVersion> claims = new HashMap<>();
@@ -51,6 +53,15 @@ public record CardClaims(
         Map<String, String> replacements = ClaimReplacementFinder.findAmong(trees);
         boolean isComplete = trees.size() == stored.size() && !lacksEntries(access.session(), card);
         return new CardClaims(claims, new ClaimIndex(trees, replacements.keySet()), replacements, isComplete);
+    }
+
+    /** A confidential claim that is hidden from a guardian must not make the other claims look incomplete. */
+    private static boolean isConcealed(ResourceAccessPolicy access, CurrentResourceVersion entry) {
+        return !access.isVisible(entry)
+                && RestrictedEntryAccess.findHeader(
+                                access.session(), new ResourceRepository(access.session()).change(entry))
+                        .filter(header -> header.isConfidentialClaim() && access.conceals(header))
+                        .isPresent();
     }
 
     /** Returns whether this organization has not received some entries of a card, or billing data has been erased. */

@@ -3,6 +3,7 @@ package health.countersign.member.label;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Section;
+import health.countersign.member.submit.BilledCare;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;
@@ -112,7 +113,7 @@ public final class CompanionUpdate {
                 entries,
                 entries.stream().map(Content.Entry::resource).toList(),
                 Set.of(),
-                List.of(),
+                BilledCare.NONE,
                 Map.of(),
                 Set.of(),
                 deadline,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.member.submit.BilledCare;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -47,7 +48,7 @@ final class LinkAndConsentSubmissionFactory {
                 entries,
                 List.copyOf(resources),
                 Set.of(),
-                List.of(),
+                BilledCare.NONE,
                 seen,
                 Set.of(),
                 DEADLINE,

@@ -12,7 +12,9 @@ import health.countersign.member.erasure.ErasureApplier;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.ClaimCheckQueue;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.HistoryGrantTable;
@@ -48,6 +50,7 @@ public record ChangeApplier(LocalMember self, SqlSession session) {
         new RestrictionTable(session).add(proposal);
         if (header.audience().isPresent() && !new ErasureTable(session).cover(header)) {
             new RestrictedChangeTable(session).add(proposal);
+            scheduleClaimChecks(header, now);
         }
         new ErasedCopyRestorer(self, session, now).onCommit(change);
         new CommittedContentApplier(self, session, now).materializeLatest(proposal);
@@ -63,6 +66,16 @@ public record ChangeApplier(LocalMember self, SqlSession session) {
                 header.section() == Section.CONSENT || header.handover().isPresent();
         if (affectsRestrictions && self.epoch().allows(ProtocolFeature.RESTRICTIONS) && self.isInvolved(header)) {
             new RestrictionCheckQueue(session).schedule(header.card(), now);
+        }
+    }
+
+    /** A label can concern care that is already billed, and a claim that becomes confidential can have responses. */
+    private void scheduleClaimChecks(Header header, Instant now) {
+        if (!header.isPayerRestricted() && self.epoch().allowsConfidentialClaims() && self.isAmong(header.parties())) {
+            new LinkedCardFinder(session)
+                    .of(header.card())
+                    .forEach(card ->
+                            new ClaimCheckQueue(session).schedule(card, now, header.section() == Section.MEDICAL));
         }
     }
 }

@@ -10,6 +10,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.SharingRestriction;
 import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.submit.BilledCare;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -101,7 +102,7 @@ public record RestrictionPlanner(LocalMember self, SqlSession session, CardId ca
                 List.of(entry),
                 List.of(entry.resource()),
                 Set.of(),
-                List.of(),
+                BilledCare.NONE,
                 Map.of(consent.name(), Optional.of(consent.change())),
                 Set.of(),
                 DEADLINE,

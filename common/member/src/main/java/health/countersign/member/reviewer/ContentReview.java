@@ -66,8 +66,11 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
                         .toList(),
                 names.get(),
                 citations.entries());
-        return rules.review(
-                change, StoredCardView.underReview(self, session, resources, header.card(), header.dependencies()));
+        return new ConfidentialClaimReview(session, header, opened).onlyRestricts(change)
+                ? new ReviewVerdict(List.of(), List.of())
+                : rules.review(
+                        change,
+                        StoredCardView.underReview(self, session, resources, header.card(), header.dependencies()));
     }
 
     private Optional<MandatoryRefusalReason> checkDirectory(Header header, Opened opened) {
@@ -92,6 +95,10 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
         if (header.section() == Section.MEDICAL
                 && !SecurityLabels.of(opened.resources())
                         .equals(header.audience().map(RestrictedAudience::level))) {
+            return Optional.of(MandatoryRefusalReason.LABEL_DIFFERS);
+        }
+        if (epoch.allowsConfidentialClaims()
+                && !new ConfidentialClaimReview(session, header, opened).hasSufficientLevel()) {
             return Optional.of(MandatoryRefusalReason.LABEL_DIFFERS);
         }
         return RestrictionCheck.forReviewer(epoch, session, header, now)

@@ -106,6 +106,14 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
                         .isValid(header)) {
             return Optional.of(MandatoryRefusalReason.AUDIENCE_UNFIT);
         }
+        if (header.isConfidentialClaim()
+                && !context.epoch()
+                        .at(header.consortium())
+                        .orElseGet(context::epoch)
+                        .readers(header.section(), header.parties())
+                        .containsAll(header.audience().orElseThrow().members())) {
+            return Optional.of(MandatoryRefusalReason.AUDIENCE_UNFIT);
+        }
         return restrictionViolation(header, now).map(violation -> MandatoryRefusalReason.RESTRICTION_VIOLATED);
     }
 

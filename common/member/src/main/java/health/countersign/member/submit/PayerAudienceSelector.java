@@ -30,8 +30,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Selects the readers of a submitted claim, claim response or payment in a consortium with several insurers. */
-record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, PrivacyMode mode) {
+/**
+ * Selects the readers of a submitted claim, claim response or payment in a consortium with several insurers.
+ *
+ * @param confidential whether the entries are confidential. Providers do not read such entries by default, so an insurer
+ *     that is also a provider must then be selected like any other payer.
+ */
+record PayerAudienceSelector(
+        Epoch epoch, SubmissionDependencyResolver context, PrivacyMode mode, boolean confidential) {
     /** The types that can be paid but have no payer. All insurers read them, and therefore also their payments. */
     private static final List<String> SHARED_BILL_TYPES = List.of("Invoice", "Account", "ChargeItem");
 
@@ -69,6 +75,24 @@ record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, 
         return Optional.of(members.stream()
                 .flatMap(member -> epoch.document().organization(member).stream())
                 .toList());
+    }
+
+    /**
+     * Returns the insurers that pay the claim to which a confidential entry belongs.
+     *
+     * @throws ProblemException in both privacy modes, if the payer is uncertain or there are several
+     */
+    static Set<OrganizationId> payersOfConfidential(
+            Epoch epoch, SubmissionDependencyResolver context, JsonNode resource, Parties parties) {
+        List<Set<OrganizationId>> payers = new PayerAudienceSelector(epoch, context, PrivacyMode.STRICT, true)
+                .payers(resource, parties)
+                .distinct()
+                .toList();
+        if (payers.size() > 1) {
+            throw problem(
+                    "payers-mixed", "A confidential entry concerns several insurers. Submit one for each insurer.");
+        }
+        return payers.isEmpty() ? Set.of() : payers.get(0);
     }
 
     private boolean isForOnePayer(List<Set<OrganizationId>> payers) {
@@ -180,7 +204,7 @@ record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, 
         Optional<OrganizationId> named = resolver.of(request);
         Optional<Header> stored = storedHeader(request);
         if (named.isPresent()) {
-            if (stored.isEmpty() && !epoch.isParty(parties, named.get())) {
+            if (stored(request).isEmpty() && !epoch.isParty(parties, named.get())) {
                 throw problem(
                         "payer-unknown",
                         "The payer " + named.get() + " is not a party of this card. Add it with a handover.");
@@ -222,11 +246,17 @@ record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, 
     }
 
     private Optional<Header> storedHeader(JsonNode resource) {
-        return stored(resource).flatMap(entry -> RestrictedEntryAccess.findHeader(context.session(), entry.change()));
+        return stored(resource)
+                .flatMap(entry -> RestrictedEntryAccess.findHeader(context.session(), entry.change()))
+                .filter(header -> !confidential || header.audience().isPresent());
     }
 
     private Optional<Set<OrganizationId>> insurersInAudience(Header header) {
-        return header.audience().map(audience -> restrictedInsurers(audience.members()));
+        PayerAudience payers = new PayerAudience(epoch);
+        return header.audience()
+                .map(audience -> restrictedInsurers(audience.members().stream()
+                        .filter(member -> header.isConfidentialClaim() || payers.readsOnlyOwnClaims(member))
+                        .toList()));
     }
 
     private List<OrganizationId> insurers(Stream<Parties> cards) {
@@ -237,8 +267,9 @@ record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, 
     }
 
     private Set<OrganizationId> restrictedInsurers(List<OrganizationId> members) {
+        PayerAudience payers = new PayerAudience(epoch);
         return members.stream()
-                .filter(new PayerAudience(epoch)::readsOnlyOwnClaims)
+                .filter(confidential ? payers::isInsurer : payers::readsOnlyOwnClaims)
                 .collect(Collectors.toSet());
     }
 

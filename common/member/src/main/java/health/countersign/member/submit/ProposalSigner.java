@@ -19,6 +19,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
@@ -139,16 +140,11 @@ public record ProposalSigner(
         KeyWrapper wrapper = new KeyWrapper(epoch.document().version(), self.id(), own.approval());
         SectionKeyResolver sections = new SectionKeyResolver(session, epoch, wrapper, card);
         ResolvedKeys resolved = sections.resolve(submission.section(), parties, readers);
-        Optional<RestrictedChangeKey> restricted = level.map(
-                        of -> dependencies.audience(epoch, epoch.withReaders(parties, readers), of, now, requires))
-                .or(() -> new PayerAudienceSelector(epoch, dependencies, labels.mode()).select(parties, readers))
-                .map(members -> RestrictedChangeKey.generate(
-                        level.orElse(Confidentiality.NORMAL),
-                        members,
-                        card,
-                        submission.section(),
-                        resolved.keys(),
-                        wrapper));
+        Optional<RestrictedChangeKey> restricted = level.map(of -> new ChangeAudience(
+                        of, dependencies.audience(epoch, epoch.withReaders(parties, readers), of, now, requires)))
+                .or(() -> claimAudience(epoch, dependencies, parties, readers, now))
+                .map(audience -> RestrictedChangeKey.generate(
+                        audience.level(), audience.members(), card, submission.section(), resolved.keys(), wrapper));
         HeaderExtensions extensions = extensions(submission, readers, group, restricted, resolved.keys(), epoch);
         Header header = header(dependencies, draft, parties, resolved, requires, extensions);
         requireAllowed(session, epoch, header, submission, resolved.keys());
@@ -160,6 +156,19 @@ public record ProposalSigner(
         ProposalSubmitted signed = encryptAndSign(own, header, plain, contentKey, wraps);
         restricted.ifPresent(key -> key.store(session, signed.proposal().id()));
         return store(session, signed, draft.content(), CompressedContentCodec.isCompressed(plain), resolved.keys());
+    }
+
+    private Optional<ChangeAudience> claimAudience(
+            Epoch epoch,
+            SubmissionDependencyResolver context,
+            Parties parties,
+            List<OrganizationId> readers,
+            Instant now) {
+        return new ConfidentialAudienceSelector(epoch, context, labels.mode(), now)
+                .select(parties)
+                .or(() -> new PayerAudienceSelector(epoch, context, labels.mode(), false)
+                        .select(parties, readers)
+                        .map(members -> new ChangeAudience(Confidentiality.NORMAL, members)));
     }
 
     private static byte[] plaintext(Epoch epoch, Content content) {
@@ -245,7 +254,7 @@ public record ProposalSigner(
             SqlSession session, Epoch epoch, Header header, Submission submission, SectionKeySet keys) {
         new SubmissionRestrictionGuard(epoch, session, clock.instant()).require(header, submission);
         new LimitedWriterCheck(epoch, self.id()).require(session, header, submission.resources(), keys);
-        if (header.audience().isPresent() && !header.isPayerRestricted()) {
+        if (header.audience().isPresent() && header.section() == Section.MEDICAL) {
             labels.review(
                     header,
                     submission,

@@ -229,7 +229,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                 content.entries(),
                 opened.resources(),
                 Set.copyOf(content.facts()),
-                content.citations(),
+                BilledCare.of(header, content),
                 bases.get(),
                 requires(session, header),
                 reviewTime,

@@ -10,6 +10,7 @@ import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.CardEntry;
@@ -39,7 +40,12 @@ public record SecurityLabelPolicy(RuleSet rules, PrivacyMode mode) {
      * @throws ProblemException in strict mode, if the change cannot be protected exactly as its labels ask
      */
     Optional<Confidentiality> level(Epoch epoch, Submission submission) {
-        Optional<Confidentiality> level = SecurityLabels.of(submission.resources());
+        // ConfidentialAudienceSelector enforces the labels of claims and of the entries that belong to them.
+        boolean holdsClaims =
+                Confidentiality.NORMAL.appliesTo(submission.section()) && epoch.allowsConfidentialClaims();
+        Optional<Confidentiality> level = SecurityLabels.of(submission.resources().stream()
+                .filter(resource -> !holdsClaims || !ConfidentialCare.canCover(resource))
+                .toList());
         if (level.isPresent() && mode == PrivacyMode.STRICT) {
             requireEnforceable(epoch, submission, level);
         }
@@ -54,6 +60,7 @@ public record SecurityLabelPolicy(RuleSet rules, PrivacyMode mode) {
                     "label-not-enforceable",
                     "Security label cannot be enforced",
                     ("An entry of the %s section is labeled restricted, but only medical entries can be restricted."
+                                    + " With the protocol feature 'confidential-claims', so can claims, charges and payments."
                                     + " Nothing was shared. To share the entry with the card's parties,"
                                     + " remove the label.")
                             .formatted(submission.section()));

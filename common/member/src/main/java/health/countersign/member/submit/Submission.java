@@ -42,7 +42,7 @@ public record Submission(
         List<Content.Entry> entries,
         List<JsonNode> resources,
         Set<String> facts,
-        List<Citation> citations,
+        BilledCare care,
         Map<String, Optional<ChangeId>> bases,
         Set<ChangeId> requires,
         Duration deadline,
@@ -51,7 +51,7 @@ public record Submission(
         entries = List.copyOf(entries);
         resources = List.copyOf(resources);
         facts = Set.copyOf(facts);
-        citations = List.copyOf(citations);
+
         bases = Map.copyOf(bases);
         requires = Set.copyOf(requires);
         if (deadline.isNegative() || deadline.isZero() || deadline.compareTo(Header.MAX_DEADLINE) > 0) {
@@ -73,11 +73,15 @@ public record Submission(
                 List.of(entry),
                 List.of(entry.resource()),
                 Set.of(),
-                List.of(),
+                BilledCare.NONE,
                 Map.of(),
                 Set.of(),
                 deadline,
                 handover);
+    }
+
+    public List<Citation> citations() {
+        return care.citations();
     }
 
     /** Returns the names of the entries, as {@code Type/id}. */
@@ -90,7 +94,7 @@ public record Submission(
      * committed entry, together with a proof.
      */
     public boolean cites(FhirReference reference) {
-        return citations.stream().anyMatch(citation -> shows(citation, reference));
+        return citations().stream().anyMatch(citation -> shows(citation, reference));
     }
 
     /** Returns whether a citation (fields of a committed change, with proof) covers the referenced entry. */
@@ -110,20 +114,25 @@ public record Submission(
     public Submission withEntries(List<Content.Entry> other) {
         List<JsonNode> parsed = other.stream().map(Content.Entry::resource).toList();
         return new Submission(
-                card, opens, section, reason, other, parsed, facts, citations, bases, requires, deadline, handover);
+                card, opens, section, reason, other, parsed, facts, care, bases, requires, deadline, handover);
     }
 
     /** Returns a copy of this submission that is committed only after the given change. */
     Submission requiring(ChangeId change) {
         Set<ChangeId> all = Stream.concat(requires.stream(), Stream.of(change)).collect(Collectors.toSet());
         return new Submission(
-                card, opens, section, reason, entries, resources, facts, citations, bases, all, deadline, handover);
+                card, opens, section, reason, entries, resources, facts, care, bases, all, deadline, handover);
     }
 
     /** Returns a copy of this submission with additional citations (proofs that referenced entries were committed). */
     public Submission withCitations(List<Citation> more) {
-        List<Citation> all = Stream.concat(citations.stream(), more.stream()).toList();
+        return withCare(new BilledCare(
+                Stream.concat(citations().stream(), more.stream()).toList(), care.confidential()));
+    }
+
+    /** Returns a copy of this submission with other evidence about the billed care. */
+    public Submission withCare(BilledCare other) {
         return new Submission(
-                card, opens, section, reason, entries, resources, facts, all, bases, requires, deadline, handover);
+                card, opens, section, reason, entries, resources, facts, other, bases, requires, deadline, handover);
     }
 }

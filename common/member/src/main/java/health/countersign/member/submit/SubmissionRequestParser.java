@@ -100,7 +100,7 @@ public final class SubmissionRequestParser {
                 entries,
                 resources,
                 facts,
-                citations(),
+                BilledCare.of(citations()),
                 bases(),
                 requires,
                 deadline(),

@@ -35,7 +35,7 @@ class RemoteCitationFetcherTest {
     private static final OrganizationId BILLING = new OrganizationId("billing-office");
     private static final CardId CARD = new CardId("6b1ed2a4-9c1d-4f6c-9d6f-0a1b2c3d4e5f");
     private static final MedicalReaderList READERS = new MedicalReaderList(
-            List.of(new OrganizationId("hospital-a"), new OrganizationId("clinic")), Optional.empty());
+            List.of(new OrganizationId("hospital-a"), new OrganizationId("clinic")), Optional.empty(), List.of());
 
     @AutoClose
     private final Vertx vertx = Vertx.vertx();

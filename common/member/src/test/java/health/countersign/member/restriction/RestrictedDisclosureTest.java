@@ -82,10 +82,11 @@ class RestrictedDisclosureTest extends RestrictionTestBase {
         open(A, B, BILLING);
         write(A, visit("e1"));
         write(A, labeled("V", visit("e2")));
-        assertThat(visits()).hasSize(1);
+        assertThat(visits(B)).hasSize(1);
+        assertThat(visits(BILLING)).as("the billing office").hasSize(2);
 
         write(A, RestrictionFixtures.exclusion("active", BILLING));
-        assertThat(visits()).isEmpty();
+        assertThat(visits(BILLING)).isEmpty();
     }
 
     private static Content.Entry visit(String id) {
@@ -93,12 +94,13 @@ class RestrictedDisclosureTest extends RestrictionTestBase {
                 "status":"finished","subject":{"reference":"Patient/p1"},"period":{"start":"2026-02-01"}""");
     }
 
-    private List<BillableVisit> visits() {
+    private List<BillableVisit> visits(String requester) {
         BillableVisitQuery query = BillableVisitQuery.of(
                 MultiMap.caseInsensitiveMultiMap().add("from", "2026-02-01").add("author", A));
         return member(A)
                 .read(session -> new BillableVisitFinder(member(A).self(), session, Instant.now())
-                        .find(card, new OrganizationId(BILLING), query));
+                        .find(card, new OrganizationId(requester), query)
+                        .visits());
     }
 
     private String cite(String holder, String requester, ChangeId change, DisclosableField field) {

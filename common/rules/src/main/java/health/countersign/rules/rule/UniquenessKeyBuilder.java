@@ -49,7 +49,13 @@ public final class UniquenessKeyBuilder {
 
     private UniquenessKeyBuilder() {}
 
-    static boolean isBillable(String type) {
+    /** Returns the key of a claim for a clinical resource, which is given as {@code Type/id}. */
+    public static String billed(String care) {
+        return "billed|" + care;
+    }
+
+    /** Returns whether a claim that refers to a resource of this type bills that resource. */
+    public static boolean isBillable(String type) {
         return BILLABLE.contains(type);
     }
 
@@ -63,7 +69,7 @@ public final class UniquenessKeyBuilder {
     public static NavigableSet<String> of(JsonNode resource, Function<FhirReference, Optional<String>> typeOf) {
         Stream<String> facts =
                 switch (resource.path("resourceType").asText("")) {
-                    case CLAIM -> billedCare(resource, typeOf).map(care -> "billed|" + care);
+                    case CLAIM -> billedCare(resource, typeOf).map(UniquenessKeyBuilder::billed);
                     case "PaymentNotice" -> claims(resource, "request").map(claim -> "paid|" + claim);
                     case "PaymentReconciliation" ->
                         claims(resource, "detail.request").map(claim -> "paid|" + claim);

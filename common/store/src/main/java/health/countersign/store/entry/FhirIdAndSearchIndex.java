@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable.EntryKey;
 import health.countersign.store.entry.EntryTable.EntryVersion;
@@ -112,8 +114,32 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
         Object[] key = {origin.card().value(), entry.id(), entry.type()};
         NameOwner owner = session.one(NameOwner.SELECT + "WHERE card = ? AND id = ? AND type = ?", NameOwner::row, key)
                 .orElseGet(() -> assignName(entry.type(), preferred));
+        Optional<Long> unmodified = timeOfIdenticalBill(origin, entry);
         session.update("DELETE FROM resources WHERE card = ? AND id = ? AND type = ?", key);
         insert(INSERT, origin, entry, owner, indexed);
+        unmodified.ifPresent(time -> session.update(
+                "UPDATE resources SET changed = ? WHERE ord = ? AND place = ?", time, origin.ord(), entry.position()));
+    }
+
+    /**
+     * Returns the modification time of a claim or a related entry, if its new version repeats it byte for byte. Such a
+     * version only makes the entry confidential. Payers and billing systems poll by time, and must not get it again.
+     */
+    private Optional<Long> timeOfIdenticalBill(Origin origin, EntryKey entry) {
+        if (!Confidentiality.NORMAL.appliesTo(entry.section())) {
+            return Optional.empty();
+        }
+        ResourceRepository resources = new ResourceRepository(session);
+        Optional<Bytes> body = session.one(
+                "SELECT body FROM entries WHERE ord = ? AND place = ?",
+                row -> StoredBodyCodec.decode(row.getBytes(1)),
+                origin.ord(),
+                entry.position());
+        return resources
+                .onCard(origin.card(), Optional.of(entry.type()), entry.id())
+                .filter(current ->
+                        body.equals(Optional.of(resources.content(current).body())))
+                .map(CurrentResourceVersion::changed);
     }
 
     private boolean insert(String sql, Origin origin, EntryKey entry, NameOwner owner, SearchIndexEntry indexed) {

@@ -66,6 +66,16 @@ public record RestrictedChangeTable(SqlSession session) {
                 organization.value());
     }
 
+    /** Returns the restricted medical changes of a card that wrote the current version of an entry. */
+    public List<ChangeId> currentMedical(CardId card) {
+        return session.list(
+                "SELECT DISTINCT r.change_id FROM restricted_entries r JOIN current_touches t ON t.card = r.card"
+                        + " AND t.touch = r.touch AND t.change_id = r.change_id"
+                        + " WHERE r.card = ? AND r.section = 'medical'",
+                row -> new ChangeId(row.getString(1)),
+                card.value());
+    }
+
     /** Returns whether the current version of any medical entry of a card is withheld from this organization. */
     public boolean hasWithheldEntries(CardId card) {
         return session.exists(

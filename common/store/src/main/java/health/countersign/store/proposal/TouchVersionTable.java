@@ -3,6 +3,7 @@ package health.countersign.store.proposal;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.store.engine.SqlSession;
 import java.util.HashMap;
@@ -94,6 +95,16 @@ public record TouchVersionTable(SqlSession session) {
 
     private static List<String> hex(List<TouchKey> keys) {
         return keys.stream().map(TouchKey::hex).toList();
+    }
+
+    /** Returns the undecided changes to a section of a card. */
+    public List<ChangeId> pending(CardId card, Section section) {
+        return session.list(
+                "SELECT change_id FROM proposals WHERE ord IN (SELECT ord FROM pending_touches WHERE card = ?)"
+                        + " AND section = ?",
+                row -> new ChangeId(row.getString(1)),
+                card.value(),
+                section.wire());
     }
 
     /** Returns whether the given change is undecided and modifies the item with this key. */

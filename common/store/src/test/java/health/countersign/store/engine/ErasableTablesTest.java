@@ -46,6 +46,7 @@ class ErasableTablesTest {
             "reads",
             "repeats",
             "restriction_checks",
+            "claim_checks",
             "restrictions",
             "said_of_batches",
             "signed_transactions",

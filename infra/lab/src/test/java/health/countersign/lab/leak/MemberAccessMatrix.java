@@ -140,7 +140,8 @@ public final class MemberAccessMatrix {
     private void addCitations() {
         rows.put("GET /v1/cards/:card/changes/:change/citation", this::changeCitations);
         rows.put("GET /v1/cards/:card/citation", this::referenceCitations);
-        rows.put("POST /v1/cards/:card/citations", this::batchCitations);
+        rows.put("POST /v1/cards/:card/citations", () -> emptyPost("/citations"));
+        rows.put("POST /v1/cards/:card/claim-checks", () -> emptyPost("/claim-checks"));
         rows.put("GET /v1/cards/:card/visits", this::visits);
     }
 
@@ -342,8 +343,8 @@ public final class MemberAccessMatrix {
     }
 
     /** Adds the test cases for an empty batch. {@code CitationIT} compares a batch's results with single requests. */
-    private void batchCitations() {
-        String path = CARD.formatted(committedChanges.samples().get(0).card()) + "/citations";
+    private void emptyPost(String route) {
+        String path = CARD.formatted(committedChanges.samples().get(0).card()) + route;
         for (TestCaller caller : callers) {
             int authenticated = caller.kind() == Kind.SCOPELESS ? 403 : 400;
             add(caller, HttpMethod.POST, path, caller.isAuthenticated() ? authenticated : 401);

@@ -12,6 +12,7 @@ import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.submit.BilledCare;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submission;
@@ -106,7 +107,7 @@ final class StolenKeyAttacker {
                 List.of(patient),
                 List.of(patient.resource()),
                 Set.of(),
-                List.of(),
+                BilledCare.NONE,
                 Map.of(),
                 Set.of(),
                 Duration.ofHours(1),

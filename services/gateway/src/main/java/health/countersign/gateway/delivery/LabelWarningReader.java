@@ -24,6 +24,12 @@ final class LabelWarningReader {
             JsonNode sent = bundle.path("entry").path(index).path("resource");
             JsonNode issues = responses.path(index).at("/response/outcome/issue");
             find(issues, "original-restricted").map(MessageWarning::routine).ifPresent(warnings::add);
+            find(issues, "claim-confidential")
+                    .map(text -> MessageWarning.routine("claim-confidential: " + text))
+                    .ifPresent(warnings::add);
+            find(issues, "claim-not-confidential")
+                    .map(text -> MessageWarning.attention("claim-not-confidential: " + text))
+                    .ifPresent(warnings::add);
             if (find(issues, "label-inherited").isPresent()) {
                 String type = sent.path("resourceType").asText();
                 inherited.add(type + "/" + sent.path("id").asText());

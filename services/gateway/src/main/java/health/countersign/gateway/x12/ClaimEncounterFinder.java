@@ -83,6 +83,11 @@ record ClaimEncounterFinder(MemberServiceConnection service, X12Settings setting
                         cards.keySet(),
                         card -> service.getJson("/v1/cards/" + card + "/visits?" + query)
                                 .map(response -> {
+                                    if (response.has("withheld")) {
+                                        throw new X12Exception(
+                                                "visit-unknown",
+                                                response.path("withheld").asText());
+                                    }
                                     for (JsonNode visit : response.path("visits")) {
                                         String reference =
                                                 visit.path("reference").asText();

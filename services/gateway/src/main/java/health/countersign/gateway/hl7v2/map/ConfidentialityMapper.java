@@ -109,7 +109,8 @@ public final class ConfidentialityMapper {
                             Hl7Error.Code.INTERNAL,
                             location,
                             "All clinical data in this message is labeled restricted, and is withheld from the other"
-                                    + " organizations. Demographics, relatives and charges stay shared.");
+                                    + " organizations. Demographics and relatives stay shared, and so do charges"
+                                    + " that do not concern restricted entries.");
         }
     }
 

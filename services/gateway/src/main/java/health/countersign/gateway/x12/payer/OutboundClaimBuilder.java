@@ -1,6 +1,7 @@
 package health.countersign.gateway.x12.payer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.claim.ClaimState;
 import health.countersign.gateway.delivery.UnavailableException;
 import health.countersign.gateway.x12.ClaimIntake;
@@ -9,6 +10,7 @@ import health.countersign.gateway.x12.Parsed837Claim;
 import health.countersign.gateway.x12.PatientClaimHistory;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,8 +24,16 @@ record OutboundClaimBuilder(ClaimIntake intake) {
      *
      * @param includeAnswered whether to include a new claim to which the payer has already responded
      */
-    Future<Optional<OutboundClaim>> build(PayerClaim claim, boolean includeAnswered) {
-        return previousVersion(claim).compose(previous -> {
+    Future<Optional<OutboundClaim>> build(PayerClaim current, boolean includeAnswered) {
+        return earlierVersions(current).compose(earlier -> {
+            // A version that only makes the claim confidential is the same submission as the version that it repeats.
+            List<JsonNode> repeated = earlier.stream()
+                    .takeWhile(version -> withoutVersion(version).equals(withoutVersion(current.resource())))
+                    .toList();
+            PayerClaim claim = repeated.isEmpty()
+                    ? current
+                    : current.asVersion(repeated.get(repeated.size() - 1).at("/meta/versionId"));
+            Optional<JsonNode> previous = earlier.stream().skip(repeated.size()).findFirst();
             boolean wasBilled = previous.filter(OutboundClaimBuilder::isBilled).isPresent();
             Optional<PayerClaim> onFile =
                     (wasBilled ? Optional.of(claim) : claim.prior()).flatMap(PayerClaim::versionOnFile);
@@ -45,7 +55,14 @@ record OutboundClaimBuilder(ClaimIntake intake) {
         return version.path("status").asText().equals("active");
     }
 
-    private Future<Optional<JsonNode>> previousVersion(PayerClaim claim) {
+    private static JsonNode withoutVersion(JsonNode version) {
+        ObjectNode copy = version.deepCopy();
+        copy.withObject("/meta").remove(List.of("versionId", "lastUpdated"));
+        return copy;
+    }
+
+    /** Returns the versions before the loaded one, newest first. */
+    private Future<List<JsonNode>> earlierVersions(PayerClaim claim) {
         JsonNode current = claim.resource().at("/meta/versionId");
         return intake.fhir()
                 .read("Claim/" + claim.id() + "/_history")
@@ -54,7 +71,7 @@ record OutboundClaimBuilder(ClaimIntake intake) {
                         .map(entry -> entry.path("resource"))
                         .dropWhile(version -> !version.at("/meta/versionId").equals(current))
                         .skip(1)
-                        .findFirst());
+                        .toList());
     }
 
     private Future<OutboundClaim> convert(PayerClaim claim, Optional<PayerClaim> onFile) {

@@ -1,6 +1,7 @@
 package health.countersign.gateway.x12.payer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.claim.ClaimAccount;
 import health.countersign.fhir.claim.ClaimDecision;
 import health.countersign.fhir.claim.ClaimResponseReader;
@@ -25,6 +26,13 @@ record PayerClaim(JsonNode resource, JsonNode patient, boolean isAddressed, Pati
 
     String id() {
         return resource.path("id").asText();
+    }
+
+    /** Returns this claim with the id of an earlier version that has the same content. */
+    PayerClaim asVersion(JsonNode versionId) {
+        ObjectNode copy = resource.deepCopy();
+        copy.withObject("/meta").set("versionId", versionId);
+        return new PayerClaim(copy, patient, isAddressed, history);
     }
 
     /** Returns the claim number (CLM01). */
@@ -81,7 +89,7 @@ record PayerClaim(JsonNode resource, JsonNode patient, boolean isAddressed, Pati
                 .filter(related ->
                         related.path("relationship").findValuesAsText("code").contains("prior"))
                 .flatMap(related -> history.index().claimOf(related).stream())
-                .filter(claim -> !claim.equals(resource))
+                .filter(claim -> !claim.path("id").equals(resource.path("id")))
                 .findFirst()
                 .map(claim -> new PayerClaim(claim, patient, isAddressed, history));
     }

@@ -73,6 +73,10 @@ public record PayerClaimFeed(ClaimIntake intake, MemberServiceConnection service
                             since,
                             page -> outbox.unwritten(page, OutboundClaim::key)
                                     .compose(claims -> convert(claims, false))
+                                    .compose(claims -> outbox.unwritten(
+                                            claims,
+                                            each -> OutboundClaim.key(
+                                                    each.claim().resource())))
                                     .compose(claims -> SequentialFutures.each(claims, claim -> write(outbox, claim)))
                                     .map(true))
                     .map(begun);

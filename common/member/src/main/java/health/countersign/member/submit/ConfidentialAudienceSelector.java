@@ -1,0 +1,83 @@
+package health.countersign.member.submit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.Confidentiality;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.member.claim.BillingOfficeResolver;
+import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.platform.auth.PrivacyMode;
+import health.countersign.platform.http.ProblemException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Selects the readers of a confidential claim: its author, the treating organization, its office and the payer. */
+record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, PrivacyMode mode, Instant now) {
+
+    /**
+     * Returns the audience of the change, or empty if the change is not a confidential claim.
+     *
+     * @throws ProblemException if the entries need different audiences, or if nobody could countersign them. In strict
+     *     mode, also if they state a restricted fact and the protocol feature is not enabled.
+     */
+    Optional<ChangeAudience> select(Parties parties) {
+        Submission submission = context.submission();
+        if (!Confidentiality.NORMAL.appliesTo(submission.section())) {
+            return Optional.empty();
+        }
+        if (!epoch.allowsConfidentialClaims()) {
+            if (mode == PrivacyMode.STRICT
+                    && submission.care().confidential().values().stream().anyMatch(ConfidentialCare::certain)) {
+                throw ConfidentialCare.featureMissing();
+            }
+            return Optional.empty();
+        }
+        Map<String, ConfidentialCare> confidential =
+                ConfidentialCareResolver.resolve(context.self(), context.session(), submission);
+        // Ordinary entries come first, because they never refer to confidential ones.
+        Map<Optional<ChangeAudience>, List<String>> parts = new LinkedHashMap<>();
+        parts.put(Optional.empty(), new ArrayList<>());
+        for (int index = 0; index < submission.entries().size(); index++) {
+            String name = submission.entries().get(index).name();
+            JsonNode resource = submission.resources().get(index);
+            Optional<ChangeAudience> audience =
+                    Optional.ofNullable(confidential.get(name)).map(care -> audience(care, resource, parties));
+            parts.computeIfAbsent(audience, key -> new ArrayList<>()).add(name);
+        }
+        parts.values().removeIf(List::isEmpty);
+        if (parts.size() > 1) {
+            throw MixedAudienceProblem.of(List.copyOf(parts.values()));
+        }
+        return parts.keySet().stream().flatMap(Optional::stream).findFirst();
+    }
+
+    private ChangeAudience audience(ConfidentialCare care, JsonNode resource, Parties parties) {
+        Submission submission = context.submission();
+        Set<OrganizationId> readers = new HashSet<>(care.readers());
+        readers.add(context.self().id());
+        readers.addAll(
+                new BillingOfficeResolver(context.self(), context.session(), now).of(submission.card(), care.level()));
+        readers.addAll(PayerAudienceSelector.payersOfConfidential(epoch, context, resource, parties));
+        List<Organization> members = epoch.readers(submission.section(), parties).stream()
+                .filter(readers::contains)
+                .flatMap(member -> epoch.document().organization(member).stream())
+                .toList();
+        if (members.size() < 2) {
+            throw new ProblemException(
+                    422,
+                    "policy-unsatisfiable",
+                    "Nobody can countersign the confidential entry",
+                    "The entry concerns confidential care, and no other party of the card may read it. Name its payer,"
+                            + " or record a Consent that names the billing office as a reader of restricted entries.");
+        }
+        return new ChangeAudience(care.level(), members);
+    }
+}

@@ -1,0 +1,231 @@
+package health.countersign.member.submit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.domain.TouchKey;
+import health.countersign.fhir.claim.ClaimIndex;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.FoundReference;
+import health.countersign.member.card.PayerAudience;
+import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.RequiredCitationFinder;
+import health.countersign.rules.resource.SecurityLabels;
+import health.countersign.rules.rule.UniquenessKeyBuilder;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.RestrictedChangeTable;
+import health.countersign.store.ledger.SectionKeyTable;
+import health.countersign.store.proposal.TouchVersionTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which entries of a billing or insurance submission are confidential. An entry is confidential if it has a
+ * label, states or cites restricted care, or belongs to another confidential entry. An instance serves one submission.
+ */
+public final class ConfidentialCareResolver {
+    /** The references that often name their target only by an identifier. */
+    private static final FieldPath LOGICAL_REFERENCES = FieldPath.of(
+            "request|claim|response|claimResponse|detail.request|detail.response|related.claim|insurance.claimResponse");
+
+    private static final FieldPath AUTHORIZATIONS = FieldPath.of("preAuthRef|insurance.preAuthRef");
+    private static final List<String> VISITS = List.of("item.encounter");
+    private static final List<String> SERVICES = List.of("procedure.procedureReference", "prescription");
+
+    private final LocalMember self;
+    private final SqlSession session;
+    private final Submission submission;
+    private final Set<ChangeId> restricted;
+    private final Map<ChangeId, Optional<Header>> headers = new HashMap<>();
+    private final Map<String, ConfidentialCare> found = new HashMap<>();
+
+    /** The confidential entries by their identifiers and authorization numbers. It is loaded on demand. */
+    private Map<String, ConfidentialCare> byNumber;
+
+    private ConfidentialCareResolver(LocalMember self, SqlSession session, Submission submission) {
+        this.self = self;
+        this.session = session;
+        this.submission = submission;
+        this.restricted = new RestrictedChangeTable(session).of(submission.card());
+    }
+
+    /** Returns the confidential entries of a submission, by {@code Type/id}. */
+    public static Map<String, ConfidentialCare> resolve(LocalMember self, SqlSession session, Submission submission) {
+        ConfidentialCareResolver resolver = new ConfidentialCareResolver(self, session, submission);
+        for (int index = 0; index < submission.entries().size(); index++) {
+            resolver.add(
+                    submission.entries().get(index).name(),
+                    submission.resources().get(index));
+        }
+        return resolver.found;
+    }
+
+    private void add(String name, JsonNode resource) {
+        if (!ConfidentialCare.canCover(resource)) {
+            return;
+        }
+        boolean isClaim = name.startsWith("Claim/");
+        List<FhirReference> references = Stream.concat(
+                        Stream.of(FhirReference.of(name)),
+                        FoundReference.in(resource).map(FoundReference::reference))
+                .filter(FhirReference::isLocal)
+                .distinct()
+                .toList();
+        Stream<ConfidentialCare> inherited = Stream.of(
+                        references.stream().flatMap(this::ofTarget),
+                        numbersReferredTo(resource)
+                                .flatMap(number -> Stream.ofNullable(byNumber().get(number))),
+                        isClaim ? ofSameCare(resource) : Stream.<ConfidentialCare>empty())
+                .flatMap(each -> each)
+                .map(care -> withoutPayers(care, isClaim));
+        Stream.of(
+                        Stream.ofNullable(submission.care().confidential().get(name)),
+                        SecurityLabels.of(resource).map(level -> new ConfidentialCare(level, Set.of(), true)).stream(),
+                        ofCitations(references),
+                        inherited)
+                .flatMap(each -> each)
+                .reduce(ConfidentialCare::merge)
+                .ifPresent(care -> found.put(name, care.merge(care.withReaders(treating(resource)))));
+    }
+
+    /** Each entry gets its own payer, because a secondary claim is no concern of the primary payer. */
+    private ConfidentialCare withoutPayers(ConfidentialCare care, boolean isClaim) {
+        PayerAudience payers = new PayerAudience(self.epoch());
+        return care.withReaders(care.readers().stream()
+                .filter(reader -> isClaim ? !payers.isInsurer(reader) : !payers.readsOnlyOwnClaims(reader))
+                .collect(Collectors.toSet()));
+    }
+
+    private Stream<ConfidentialCare> ofTarget(FhirReference reference) {
+        Stream<ChangeId> onCard = new EntryTable(session)
+                .liveVersions(submission.card(), reference.id(), true).stream()
+                        .map(EntryTable.LiveVersion::version)
+                        .filter(version -> reference.refersTo(version.type(), version.id()))
+                        .map(EntryTable.EntryVersion::change);
+        ResourceRepository resources = new ResourceRepository(session);
+        Stream<ChangeId> elsewhere = reference
+                .type()
+                .filter(type -> ClaimIndex.TYPES.contains(type) && FhirReference.isGloballyUnique(reference.id()))
+                .flatMap(type -> resources.find(type, reference.id()))
+                .map(resources::change)
+                .stream();
+        Stream<ConfidentialCare> submitted =
+                reference.type().stream().flatMap(type -> Stream.ofNullable(found.get(type + "/" + reference.id())));
+        return Stream.concat(submitted, Stream.concat(onCard, elsewhere).flatMap(this::ofChange));
+    }
+
+    /** Finds the latest claim for the same care. Its header suffices, even if its content is withheld. */
+    private Stream<ConfidentialCare> ofSameCare(JsonNode claim) {
+        List<TouchKey> keys = new SectionKeyTable(session)
+                .index(submission.card(), Section.BILLING).stream()
+                        .flatMap(index -> UniquenessKeyBuilder.of(claim, FhirReference::type).stream()
+                                .map(fact -> TouchKey.of(index.array(), fact)))
+                        .toList();
+        return keys.isEmpty()
+                ? Stream.empty()
+                : new TouchVersionTable(session)
+                        .latest(submission.card(), keys).values().stream()
+                                .flatMap(change -> header(change).stream())
+                                .flatMap(ConfidentialCareResolver::ofHeader);
+    }
+
+    /** A citation to which no entry refers still travels with all entries of the change. */
+    private Stream<ConfidentialCare> ofCitations(List<FhirReference> references) {
+        return submission.citations().stream()
+                .filter(citation -> restricted.contains(citation.change()))
+                .filter(citation -> references.stream().anyMatch(reference -> Submission.shows(citation, reference))
+                        || submission.resources().stream()
+                                .flatMap(RequiredCitationFinder::requiredBy)
+                                .noneMatch(cited -> Submission.shows(citation, cited.reference())))
+                .flatMap(citation -> ofChange(citation.change()));
+    }
+
+    /** Returns the authors of the billed visits. For a claim without a visit, returns the authors of its services. */
+    private Set<OrganizationId> treating(JsonNode resource) {
+        Set<OrganizationId> ofVisits = citedAuthors(resource, VISITS);
+        return ofVisits.isEmpty() ? citedAuthors(resource, SERVICES) : ofVisits;
+    }
+
+    private Set<OrganizationId> citedAuthors(JsonNode resource, List<String> paths) {
+        return RequiredCitationFinder.at(resource, paths)
+                .map(FoundReference::reference)
+                .distinct()
+                .flatMap(care -> submission.citations().stream().filter(citation -> Submission.shows(citation, care)))
+                .flatMap(citation -> header(citation.change()).stream())
+                .map(Header::author)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> numbersReferredTo(JsonNode resource) {
+        Stream<JsonNode> identifiers = LOGICAL_REFERENCES
+                .union(resource)
+                .filter(reference -> !reference.has("reference"))
+                .map(reference -> reference.at("/identifier/value"));
+        return texts(Stream.concat(identifiers, AUTHORIZATIONS.union(resource)));
+    }
+
+    private Map<String, ConfidentialCare> byNumber() {
+        if (byNumber == null) {
+            byNumber = new HashMap<>();
+            for (CardId card : new LinkedCardFinder(session).of(submission.card())) {
+                Stream.of("Claim", "ClaimResponse", "ExplanationOfBenefit", "Invoice", "ChargeItem", "Account")
+                        .flatMap(type -> Stream.concat(
+                                new EntryTable(session).current(card, type).stream(),
+                                new EntryTable(session).proposed(card, type, true).stream()))
+                        .forEach(entry -> ofChange(entry.change())
+                                .forEach(care -> addNumbers(FhirJsonCodec.read(entry.body()), care)));
+            }
+        }
+        for (int index = 0; index < submission.entries().size(); index++) {
+            JsonNode resource = submission.resources().get(index);
+            Optional.ofNullable(found.get(submission.entries().get(index).name()))
+                    .ifPresent(care -> addNumbers(resource, care));
+        }
+        return byNumber;
+    }
+
+    private void addNumbers(JsonNode resource, ConfidentialCare care) {
+        texts(Stream.concat(FieldPath.of("identifier.value").all(resource), AUTHORIZATIONS.union(resource)))
+                .forEach(number -> byNumber.merge(number, care, ConfidentialCare::merge));
+    }
+
+    private static Stream<String> texts(Stream<JsonNode> nodes) {
+        return nodes.filter(JsonNode::isTextual).map(JsonNode::asText);
+    }
+
+    /** Most changes are not restricted, and their headers need not be parsed. */
+    private Stream<ConfidentialCare> ofChange(ChangeId change) {
+        return restricted.contains(change)
+                        || new RestrictedChangeTable(session).key(change).isPresent()
+                ? header(change).stream().flatMap(ConfidentialCareResolver::ofHeader)
+                : Stream.empty();
+    }
+
+    private static Stream<ConfidentialCare> ofHeader(Header header) {
+        return header.audience().stream()
+                .filter(audience -> !header.isPayerRestricted())
+                .map(audience -> new ConfidentialCare(
+                        audience.level(),
+                        header.isConfidentialClaim() ? Set.copyOf(audience.members()) : Set.of(header.author()),
+                        true));
+    }
+
+    private Optional<Header> header(ChangeId change) {
+        return headers.computeIfAbsent(change, id -> RestrictedEntryAccess.findHeader(session, id));
+    }
+}

@@ -1,0 +1,241 @@
+package health.countersign.member.restriction;
+
+import static health.countersign.member.restriction.RestrictionFixtures.labeled;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import health.countersign.domain.ChangeRef;
+import health.countersign.domain.Citation;
+import health.countersign.domain.Confidentiality;
+import health.countersign.domain.DisclosableField;
+import health.countersign.domain.EndorsementPolicyResolver;
+import health.countersign.domain.Event;
+import health.countersign.domain.Event.ProposalSubmitted;
+import health.countersign.domain.Header;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.ResolvedPolicy;
+import health.countersign.domain.Role;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.InMemoryConsortium;
+import health.countersign.member.citation.CitationProofIssuer;
+import health.countersign.member.citation.CitedContentCache;
+import health.countersign.member.citation.ClaimCheck;
+import health.countersign.member.citation.ClaimedFacts;
+import health.countersign.member.citation.RestrictedFactMatcher;
+import health.countersign.member.claim.BillingOfficeResolver;
+import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.submit.BilledCare;
+import health.countersign.member.submit.Submission;
+import health.countersign.store.content.Content;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.proposal.AutoResubmissionTable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests who reads and approves a confidential claim and the entries that belong to it. */
+class ConfidentialClaimTest extends ClaimTestBase {
+    private static final String ACTIVE = "'status':'active'";
+    private static final String NUMBER = "{'system':'urn:claims','value':'17'}";
+    private static final String VISIT = "'item':[{'sequence':1,'encounter':[{'reference':'Encounter/e1'}]}]";
+    private static final String ICD = "http://hl7.org/fhir/sid/icd-10-cm";
+
+    @Test
+    void claimForARestrictedVisitIsReadByTheHospitalItsOfficeAndThePayer() {
+        ProposalSubmitted claim = billRestrictedVisit();
+
+        assertThat(readers(claim)).containsExactly(A, OFFICE, INSURER);
+        assertThat(claim.proposal().header().audience().orElseThrow().level())
+                .isEqualTo(Confidentiality.VERY_RESTRICTED);
+        List<?> missing = member(B).read(session -> new MissingContentTable(session).of(card));
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void responsesPaymentsAndVoidsInheritTheAudience() {
+        billRestrictedVisit();
+        String byNumber = "'request':{'identifier':" + NUMBER + "}";
+
+        assertThat(List.of(
+                        write(INSURER, aboutClaim("ClaimResponse")),
+                        write(OFFICE, entry("PaymentNotice", "n1", ACTIVE, byNumber, "'amount':{'value':10}")),
+                        write(OFFICE, entry("Claim", "c1", "'status':'cancelled'", insurer(INSURER)))))
+                .allSatisfy(change -> assertThat(readers(change)).containsExactly(A, OFFICE, INSURER));
+    }
+
+    @Test
+    void secondaryClaimGoesToItsOwnPayerOnly() {
+        billRestrictedVisit();
+
+        assertThat(readers(write(OFFICE, cited(entry("Claim", "c2", ACTIVE, VISIT, insurer(SECOND))))))
+                .containsExactly(A, OFFICE, SECOND);
+    }
+
+    @Test
+    void sameCareCannotBeBilledAgain() {
+        billRestrictedVisit();
+        ProposalSubmitted again = member(OFFICE).sign(cited(entry("Claim", "c2", ACTIVE, VISIT, insurer(INSURER))));
+
+        assertThat(refusal(INSURER, again)).contains("billed-twice");
+    }
+
+    @Test
+    void headerApprovalsAloneDoNotCommitAPayersPayment() {
+        billRestrictedVisit();
+        Header payment = write(INSURER, aboutClaim("PaymentNotice")).proposal().header();
+        ResolvedPolicy policy = new EndorsementPolicyResolver(member(A).self().epoch()).resolve(payment);
+
+        assertThat(policy.satisfiedBy(ids(B, CLINIC, SECOND))).isFalse();
+        assertThat(policy.satisfiedBy(ids(B, OFFICE, SECOND))).isTrue();
+    }
+
+    @Test
+    void reviewersRefuseAnAudienceWithAnOutsider() {
+        open(A, B, OFFICE, INSURER);
+        ProposalSubmitted honest = member(OFFICE).sign(update(OFFICE, labeled("R", claim("c1", INSURER))));
+
+        assertThat(refusal(B, withAudience(OFFICE, honest, OFFICE, CLINIC, INSURER)))
+                .contains("audience-unfit");
+    }
+
+    @Test
+    void changeMustNotMixConfidentialAndOrdinaryClaims() {
+        open(A, B, OFFICE, INSURER);
+
+        assertRejected(
+                OFFICE,
+                InMemoryConsortium.change(card, labeled("R", claim("c1", INSURER)), claim("c2", INSURER)),
+                "labels-mixed");
+    }
+
+    @Test
+    void resubmittedClaimKeepsItsAudience() {
+        open(A, B, OFFICE, INSURER);
+        ConfidentialCare care = new ConfidentialCare(Confidentiality.RESTRICTED, ids(A), false);
+        ProposalSubmitted first = member(OFFICE)
+                .sign(update(OFFICE, claim("c1", INSURER))
+                        .withCare(new BilledCare(List.of(), Map.of("Claim/c1", care))));
+        member(OFFICE)
+                .run(session ->
+                        new AutoResubmissionTable(session).add(first.proposal().id(), Duration.ofHours(1)));
+
+        assertThat(member(OFFICE)
+                        .resubmit(new Event.ProposalExpired(ChangeRef.of(first.proposal()), InMemoryConsortium.NOW)))
+                .singleElement()
+                .satisfies(second -> assertThat(second.proposal()
+                                .header()
+                                .audience()
+                                .orElseThrow()
+                                .members())
+                        .containsExactlyInAnyOrderElementsOf(ids(A, OFFICE, INSURER)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "icd, F11.20, F1120, certain",
+        "icd, F11.20, F11.21, certain",
+        "icd, F11.20, F19.10, possible",
+        "icd, F11.20, M54.5, unrelated",
+        "urn:oid:2.16.840.1.113883.6.90, F11.20, M54.5, unrelated",
+        "http://snomed.info/sct, 75544000, M54.5, possible",
+        "icd, '', M54.5, possible"
+    })
+    void comparesAClaimsDiagnosisWithARestrictedOne(String system, String code, String claimed, String expected) {
+        open(A, B, OFFICE, INSURER);
+        writeRestrictedDiagnosis(system.equals("icd") ? ICD : system, code);
+
+        assertThat(check(OFFICE, claimed, false)).isEqualTo(expected);
+    }
+
+    @Test
+    void committedClaimIsNotInDoubtAboutAFactThatWasNeverShared() {
+        open(A, B, OFFICE, INSURER);
+        writeRestrictedDiagnosis("http://snomed.info/sct", "75544000");
+
+        assertThat(check(OFFICE, "M54.5", true)).isEqualTo("unrelated");
+    }
+
+    @Test
+    void onlyTheBillingOfficeMayTryCodes() {
+        open(A, B, OFFICE, INSURER);
+        writeRestrictedDiagnosis(ICD, "F11.20");
+
+        for (String other : List.of(B, INSURER)) {
+            assertThatThrownBy(() -> check(other, "F11.20", false)).hasStackTraceContaining("ProblemException");
+        }
+    }
+
+    @Test
+    void consentChoosesAmongSeveralBillingOffices() throws Exception {
+        Organization keys = consortium.newcomer("second-office");
+        Organization second = new Organization(keys.id(), "Second", Set.of(Role.BILLING), keys.keys());
+        consortium.amend(members -> Stream.concat(members, Stream.of(second)));
+        open(A, B, OFFICE, "second-office", INSURER);
+        assertThat(offices()).isEmpty();
+
+        write(A, RestrictionFixtures.naming("active", OFFICE, "R"));
+        assertThat(offices()).containsExactly(new OrganizationId(OFFICE));
+    }
+
+    private List<OrganizationId> offices() {
+        return member(A).read(session -> resolver(session).of(card, Confidentiality.RESTRICTED));
+    }
+
+    private BillingOfficeResolver resolver(SqlSession session) {
+        return new BillingOfficeResolver(member(A).self(), session, InMemoryConsortium.NOW);
+    }
+
+    private void writeRestrictedDiagnosis(String system, String code) {
+        String concept = "'code':{'coding':[{'system':'%s','code':'%s'}]}".formatted(system, code);
+        write(A, labeled("V", entry("Condition", "d1", concept, "'subject':{'reference':'Patient/p1'}")));
+    }
+
+    private String check(String requester, String diagnosis, boolean committed) {
+        ClaimedFacts facts = new ClaimedFacts(List.of(), List.of(List.of(ICD + "|" + diagnosis)), List.of());
+        ClaimCheck check = new ClaimCheck(List.of(facts), committed);
+        return member(A)
+                .read(session ->
+                        RestrictedFactMatcher.answer(resolver(session), card, new OrganizationId(requester), check))
+                .get(0)
+                .map(care -> care.certain() ? "certain" : "possible")
+                .orElse("unrelated");
+    }
+
+    private ProposalSubmitted billRestrictedVisit() {
+        open(A, B, CLINIC, OFFICE, INSURER, SECOND);
+        write(A, labeled("V", entry("Encounter", "e1", "'status':'finished','subject':{'reference':'Patient/p1'}")));
+        return write(
+                OFFICE, cited(entry("Claim", "c1", ACTIVE, VISIT, "'identifier':[" + NUMBER + "]", insurer(INSURER))));
+    }
+
+    private Submission cited(Content.Entry claim) {
+        Citation citation = member(A)
+                .read(session -> new CitationProofIssuer(
+                                member(A).self(), session, new CitedContentCache(), InMemoryConsortium.NOW)
+                        .forConfidentialClaims()
+                        .cite(
+                                card,
+                                new OrganizationId(OFFICE),
+                                FhirReference.of("Encounter/e1"),
+                                Set.of(DisclosableField.TYPE, DisclosableField.ID)));
+        return update(OFFICE, claim).withCitations(List.of(citation));
+    }
+
+    private List<String> readers(ProposalSubmitted change) {
+        return Stream.of(A, B, CLINIC, OFFICE, INSURER, SECOND)
+                .filter(member -> canDecrypt(member, change))
+                .toList();
+    }
+
+    private static Set<OrganizationId> ids(String... members) {
+        return Stream.of(members).map(OrganizationId::new).collect(Collectors.toSet());
+    }
+}
