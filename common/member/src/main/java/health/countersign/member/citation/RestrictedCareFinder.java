@@ -44,7 +44,7 @@ public record RestrictedCareFinder(SqlSession session) {
         return headers;
     }
 
-    /** Returns whether a change is one of this organization's restricted medical changes, and the biller may bill it. */
+    /** Returns whether a change is a restricted medical change of this organization that the biller may bill. */
     static boolean mayBill(BillingOfficeResolver offices, OrganizationId biller, Header header) {
         OrganizationId self = offices.self().id();
         return header.section() == Section.MEDICAL

@@ -40,8 +40,9 @@ import java.util.stream.Stream;
  */
 public final class ConfidentialCareResolver {
     /** The references that often name their target only by an identifier. */
-    private static final FieldPath LOGICAL_REFERENCES = FieldPath.of(
-            "request|claim|response|claimResponse|detail.request|detail.response|related.claim|insurance.claimResponse");
+    private static final FieldPath LOGICAL_REFERENCES =
+            FieldPath.of("request|claim|response|claimResponse|detail.request|detail.response|related.claim"
+                    + "|insurance.claimResponse");
 
     private static final FieldPath AUTHORIZATIONS = FieldPath.of("preAuthRef|insurance.preAuthRef");
     private static final List<String> VISITS = List.of("item.encounter");

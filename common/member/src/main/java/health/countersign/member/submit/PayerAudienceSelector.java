@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 /**
  * Selects the readers of a submitted claim, claim response or payment in a consortium with several insurers.
  *
- * @param confidential whether the entries are confidential. Providers do not read such entries by default, so an insurer
- *     that is also a provider must then be selected like any other payer.
+ * @param confidential whether the entries are confidential. Providers do not read such entries by default, so an
+ *     insurer that is also a provider must then be selected like any other payer.
  */
 record PayerAudienceSelector(
         Epoch epoch, SubmissionDependencyResolver context, PrivacyMode mode, boolean confidential) {

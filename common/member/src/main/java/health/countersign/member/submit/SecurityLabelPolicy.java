@@ -60,7 +60,8 @@ public record SecurityLabelPolicy(RuleSet rules, PrivacyMode mode) {
                     "label-not-enforceable",
                     "Security label cannot be enforced",
                     ("An entry of the %s section is labeled restricted, but only medical entries can be restricted."
-                                    + " With the protocol feature 'confidential-claims', so can claims, charges and payments."
+                                    + " With the protocol feature 'confidential-claims', so can claims,"
+                                    + " charges and payments."
                                     + " Nothing was shared. To share the entry with the card's parties,"
                                     + " remove the label.")
                             .formatted(submission.section()));
