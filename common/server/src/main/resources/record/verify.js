@@ -211,7 +211,7 @@ const occurrences = (values) => values.reduce((counts, value) => counts.set(valu
  * The latest changes of each entry of a card that should be shown, and those that the service should open and does not.
  * A service may withhold a restricted change even from some users of its audience, such as guardians. The service of a
  * locked card withholds the changes of all other authors. In a partial view, the service may withhold any change.
- * An organization that got the card later masks earlier versions of restricted entries, but must not mask any others.
+ * An organization that got the card later masks earlier versions of restricted entries and of Locations, but no others.
  * `replaced` counts, for each change, the keys whose current version is withheld.
  */
 function expected(shown, standing, opened, agreement, isPartial = false) {
@@ -222,7 +222,9 @@ function expected(shown, standing, opened, agreement, isPartial = false) {
   const isLocked = isExcluded(organization, changes.map(([, { header }]) => header)) || hasEmergencyEnded(shown, changes.at(-1)?.[1]);
   const latest = new Map();
   const lastOpened = new Map();
-  const restrictedAt = new Map(changes.flatMap(([, { header }], at) => (header.audience ? header.touches.map(([key]) => [key, at]) : [])));
+  const lastWrites = (counts) => new Map(changes.flatMap(([, { header }], at) => (counts(header) ? header.touches.map(([key]) => [key, at]) : [])));
+  const hasRestricted = changes.some(([, { header }]) => header.audience && header.section === 'medical');
+  const maskableUntil = lastWrites(({ audience, section }) => audience || (hasRestricted && section === 'identity'));
   let closed = 0;
   changes.forEach(([change, each], at) => {
     const { section, author, audience, touches } = each.header;
@@ -230,7 +232,7 @@ function expected(shown, standing, opened, agreement, isPartial = false) {
     const names = [...opened.get(change)?.entries.keys() ?? []];
     names.forEach((entry) => latest.set(entry, { change, section, author, entry }));
     const masked = opened.get(change)?.masked ?? 0;
-    const isRedacted = masked > 0 && masked <= touches.filter(([key]) => restrictedAt.get(key) > at).length;
+    const isRedacted = masked > 0 && masked <= touches.filter(([key]) => maskableUntil.get(key) > at).length;
     if (isRedacted && !names.length) return;
     if (names.length && masked > 0 && !isRedacted && !isPartial && !isLocked) latest.set(change, { change, section, author });
     if (names.length) touches.forEach(([key]) => lastOpened.delete(key));

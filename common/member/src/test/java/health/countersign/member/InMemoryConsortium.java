@@ -398,8 +398,8 @@ public final class InMemoryConsortium implements AutoCloseable {
         return opening(card, Parties.ALL, patient);
     }
 
-    public static Submission opening(CardId card, Parties parties, Content.Entry patient) {
-        return submission(card, Optional.of(parties), Map.of(), patient);
+    public static Submission opening(CardId card, Parties parties, Content.Entry... entries) {
+        return submission(card, Optional.of(parties), Map.of(), entries);
     }
 
     public static Submission change(CardId card, Content.Entry... entries) {

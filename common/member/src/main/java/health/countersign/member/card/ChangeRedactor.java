@@ -7,6 +7,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.card.LateReaderPolicy.WithheldEntries;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.ContentMerkleTree;
@@ -43,8 +44,8 @@ public record ChangeRedactor(LocalMember self, SqlSession session, Instant now) 
                 change, content, new LateReaderPolicy(self, session, now).withheldFrom(change.header(), self.id()));
     }
 
-    /** Works like {@link #storeIfRedacted}, but masks the entries with the given touch keys. */
-    boolean store(Proposal change, ContentDecryptionResult content, Set<TouchKey> withheld) {
+    /** Works like {@link #storeIfRedacted}, but masks the given entries. */
+    boolean store(Proposal change, ContentDecryptionResult content, WithheldEntries withheld) {
         boolean arrivedRedacted = content instanceof ContentDecryptionResult.Redacted;
         Optional<ContentMerkleTree> tree =
                 arrivedRedacted || !withheld.isEmpty() ? content.merkleTree() : Optional.empty();
@@ -53,7 +54,8 @@ public record ChangeRedactor(LocalMember self, SqlSession session, Instant now) 
         }
         Header header = change.header();
         SectionKeySet keys = keysOf(header);
-        RedactedContent redacted = tree.get().redact(entry -> withheld.contains(keys.touch(entry.name())));
+        RedactedContent redacted =
+                tree.get().redact(entry -> withheld.contains(entry.type(), keys.touch(entry.name())));
         if (redacted.entries().size() == redacted.parts().size()) {
             return false;
         }
@@ -68,8 +70,8 @@ public record ChangeRedactor(LocalMember self, SqlSession session, Instant now) 
 
     /**
      * Returns whether a ciphertext that another late reader has sent may take the place of the signed one. Its entries
-     * must match the commitment, and a restricted change must account for each masked entry. The sender therefore
-     * cannot hide any other entry.
+     * must match the commitment, and the {@link LateReaderPolicy} must account for each masked entry. The sender
+     * therefore cannot hide a current version.
      */
     public boolean accepts(Header header, Bytes ciphertext) {
         if (self.isAddressed(header)
@@ -83,6 +85,7 @@ public record ChangeRedactor(LocalMember self, SqlSession session, Instant now) 
         Set<TouchKey> maskable = writers.keySet().stream()
                 .filter(key -> !writers.get(key).equals(itself))
                 .collect(Collectors.toCollection(HashSet::new));
+        maskable.addAll(new LateReaderPolicy(self, session, now).replacedInIdentity(header));
         SectionKeySet keys = keysOf(header);
         List<Optional<Content.Entry>> entries = redacted.tree().entries();
         entries.stream().flatMap(Optional::stream).forEach(entry -> maskable.remove(keys.touch(entry.name())));

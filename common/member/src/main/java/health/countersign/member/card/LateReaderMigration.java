@@ -6,6 +6,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.card.LateReaderPolicy.WithheldEntries;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.store.engine.SqlSession;
@@ -101,7 +102,7 @@ public record LateReaderMigration(LocalMember self, SqlSession session, Instant 
     private boolean redact(Proposal change, Set<TouchKey> restricted) {
         Header header = change.header();
         Set<TouchKey> withheld = new LateReaderPolicy(self, session, now)
-                .withheldFrom(header, self.id()).stream()
+                .withheldFrom(header, self.id()).restricted().stream()
                         .filter(restricted::contains)
                         .collect(Collectors.toSet());
         if (withheld.isEmpty()) {
@@ -110,6 +111,9 @@ public record LateReaderMigration(LocalMember self, SqlSession session, Instant 
         Optional<Bytes> ciphertext =
                 new ProposalTable(session).find(change.id()).flatMap(StoredProposal::ciphertext);
         return new ChangeRedactor(self, session, now)
-                .store(change, new ChangeContentDecryptor(self, session).read(header, ciphertext), withheld);
+                .store(
+                        change,
+                        new ChangeContentDecryptor(self, session).read(header, ciphertext),
+                        new WithheldEntries(withheld, Set.of()));
     }
 }

@@ -4,6 +4,8 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
@@ -21,19 +23,59 @@ import java.util.stream.Collectors;
  * Decides which entries of a committed change are withheld from a <em>late reader</em>: an organization that the change
  * does not name, and that gets it with the card's history. A late reader gets no version of an entry whose current
  * version is restricted, unless it may read that current version.
+ *
+ * <p>A Location cannot be restricted, so a label on its only users empties it instead. On a card with restricted
+ * entries, a late reader therefore gets only the current version of each Location.
  */
-public record LateReaderPolicy(LocalMember self, SqlSession session, Instant now) {
+record LateReaderPolicy(LocalMember self, SqlSession session, Instant now) {
+    /**
+     * The entries of one change that are withheld from an organization.
+     *
+     * @param restricted the touch keys of the entries whose current version is restricted
+     * @param replaced the touch keys of the replaced versions that are withheld if they are Locations
+     */
+    record WithheldEntries(Set<TouchKey> restricted, Set<TouchKey> replaced) {
+        boolean isEmpty() {
+            return restricted.isEmpty() && replaced.isEmpty();
+        }
+
+        boolean contains(String type, TouchKey key) {
+            return restricted.contains(key) || (type.equals("Location") && replaced.contains(key));
+        }
+    }
+
     /** Returns whether the header of a change names an organization neither as a party nor as a reader. */
-    public boolean isLateReader(Header header, OrganizationId organization) {
+    private boolean isLateReader(Header header, OrganizationId organization) {
         return !self.epoch().isParty(header.parties(), organization)
                 && !header.readers().contains(organization);
     }
 
-    /** Returns the touch keys of a change's entries that an organization must not get. */
-    public Set<TouchKey> withheldFrom(Header header, OrganizationId organization) {
-        if (!isLateReader(header, organization)) {
+    /** Returns the entries of a change that an organization must not get. */
+    WithheldEntries withheldFrom(Header header, OrganizationId organization) {
+        return isLateReader(header, organization)
+                ? new WithheldEntries(restricted(header, organization), replacedInIdentity(header))
+                : new WithheldEntries(Set.of(), Set.of());
+    }
+
+    /** Returns the items of an identity change that have a later version, if the card has restricted entries. */
+    Set<TouchKey> replacedInIdentity(Header header) {
+        if (header.section() != Section.IDENTITY
+                || !new RestrictedChangeTable(session).hasMedicalChanges(header.card())) {
             return Set.of();
         }
+        ChangeId change = ChangeId.of(header);
+        return new TouchVersionTable(session)
+                        .current(
+                                header.card(),
+                                header.contentTouches().stream().map(Touch::key).toList())
+                        .entrySet()
+                        .stream()
+                        .filter(current -> !current.getValue().equals(change))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
+    }
+
+    private Set<TouchKey> restricted(Header header, OrganizationId organization) {
         Map<TouchKey, Set<ChangeId>> restricted =
                 new RestrictedChangeTable(session).writersOf(header.card(), header.contentTouches());
         if (restricted.isEmpty()) {

@@ -6,6 +6,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.card.LateReaderPolicy.WithheldEntries;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.AttachmentTable;
@@ -24,7 +25,7 @@ public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
      * Returns whether the organization may fetch the file. The file must be referenced by a change that the
      * organization may read. The organization must also be a current party of that change's card, or have the patient's
      * consent. Finally, the patient must not have excluded the organization, and the entry must not be
-     * {@linkplain LateReaderPolicy withheld} from it.
+     * withheld from it as a late reader.
      */
     public boolean mayFetch(OrganizationId organization, Digest file, Instant now) {
         return new AttachmentTable(session)
@@ -37,7 +38,7 @@ public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
 
     private boolean isWithheld(OrganizationId organization, Proposal change, Digest file, Instant now) {
         Header header = change.header();
-        Set<TouchKey> withheld = new LateReaderPolicy(self, session, now).withheldFrom(header, organization);
+        WithheldEntries withheld = new LateReaderPolicy(self, session, now).withheldFrom(header, organization);
         if (withheld.isEmpty()) {
             return false;
         }
@@ -48,7 +49,7 @@ public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
                                 .filter(row -> row.change().equals(change.id()))
                                 .flatMap(row -> new EntryTable(session).at(row.change(), row.position()).stream())
                                 .allMatch(entry -> withheld.contains(
-                                        TouchKey.of(index.get().array(), entry.name())));
+                                        entry.type(), TouchKey.of(index.get().array(), entry.name())));
     }
 
     private boolean mayRead(OrganizationId organization, Proposal change, Instant now) {

@@ -9,22 +9,16 @@ import health.countersign.domain.Event.KeysGiven;
 import health.countersign.domain.Event.RestrictedKeyGiven;
 import health.countersign.domain.Header;
 import health.countersign.domain.KeyId;
-import health.countersign.domain.MalformedException;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.ReviewResponse;
-import health.countersign.domain.Touch;
-import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
 import health.countersign.member.card.ChangeRedactor;
 import health.countersign.member.card.CommittedContentApplier;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
-import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.platform.log.DecodedKafkaRecord;
-import health.countersign.store.content.Content;
-import health.countersign.store.content.SectionKeyContentCipher;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.MissingContentTable;
@@ -40,8 +34,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -110,7 +102,8 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
         }
         for (Event event : record.events()) {
             if (event instanceof KeysGiven received) {
-                findKeyChange(received).ifPresent(keyChange -> importData(received, keyChange, reviewer, importResult));
+                findKeyChange(received)
+                        .ifPresent(keyChange -> importData(received, keyChange, record, reviewer, importResult));
             } else if (event instanceof ContentGiven received) {
                 // Redacted content has no signed digest, so only the keys that precede it can verify it.
                 findAwaitingChange(received)
@@ -186,9 +179,15 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
         importResult.sections().add(new KeyRequestRecordKey(header.card(), header.section(), self.id()));
     }
 
-    private void importData(KeysGiven received, Proposal keyChange, Reviewer reviewer, ImportResult importResult) {
+    private void importData(
+            KeysGiven received,
+            Proposal keyChange,
+            DecodedKafkaRecord record,
+            Reviewer reviewer,
+            ImportResult importResult) {
         KeyRequestRecordKey requestKey = KeyRequestRecordKey.of(received);
-        Optional<SectionKeySet> keys = unwrap(received, keyChange);
+        Optional<SectionKeySet> keys = unwrap(received, keyChange)
+                .filter(given -> new RecoveredKeyCheck(session, keyChange).matches(given, record.events()));
         if (keys.isEmpty()) {
             LOG.atWarn()
                     .addKeyValue("card", requestKey.card())
@@ -225,8 +224,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
         Optional<byte[]> section = unwrap(received.section(), Wrap.Purpose.SECTION, keyChange.header());
         return index.flatMap(names -> section.map(contents -> new SectionKeySet(Bytes.of(names), Bytes.of(contents))))
                 .filter(keys ->
-                        keys.sectionKeyId().equals(keyChange.header().content().key()))
-                .filter(keys -> matchesChange(keyChange, keys));
+                        keys.sectionKeyId().equals(keyChange.header().content().key()));
     }
 
     private Optional<byte[]> unwrap(Wrap wrap, Wrap.Purpose purpose, Header keyChange) {
@@ -239,51 +237,5 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
                         .filter(wrapper -> PrivateWrappingKey.isSignedBy(wrap, wrapper, self.signatures()))
                         .isPresent();
         return valid ? self.unwrap(wrap) : Optional.empty();
-    }
-
-    /**
-     * Checks that the encryption key and the index key that were received for a section are genuine. Both are tested on
-     * the first change that used them:
-     *
-     * <ul>
-     *   <li>The encryption key must decrypt the change's content.
-     *   <li>Hashing the resource names in that content with the index key must reproduce the touches in the change's
-     *       header.
-     * </ul>
-     *
-     * <p>Comparing key ids would not be enough, because the ledger records no id for the index key. The exception is
-     * a restricted change, which this organization may be unable to decrypt. Its header has that id. If the
-     * sender has only redacted content, the restricted change that caused the redaction provides the id.
-     */
-    private boolean matchesChange(Proposal keyChange, SectionKeySet keys) {
-        if (keyChange.header().audience().isPresent()) {
-            return keyChange.header().audience().get().index().equals(keys.indexKeyId());
-        }
-        Set<TouchKey> touched =
-                keyChange.header().touches().stream().map(Touch::key).collect(Collectors.toSet());
-        Optional<Bytes> signed = new ProposalTable(session).find(keyChange.id()).flatMap(StoredProposal::ciphertext);
-        return signed.isEmpty()
-                ? matchesRestrictedSuccessor(keyChange.header(), keys)
-                : SectionKeyContentCipher.decrypt(keys.section().array(), keyChange.header(), signed.get())
-                        .filter(plain -> names(plain).map(keys::touch).allMatch(touched::contains))
-                        .isPresent();
-    }
-
-    private boolean matchesRestrictedSuccessor(Header keyChange, SectionKeySet keys) {
-        return new RestrictedChangeTable(session)
-                .writersOf(keyChange.card(), keyChange.contentTouches()).values().stream()
-                        .flatMap(Set::stream)
-                        .distinct()
-                        .flatMap(change -> RestrictedEntryAccess.findHeader(session, change).stream())
-                        .flatMap(header -> header.audience().stream())
-                        .anyMatch(audience -> audience.index().equals(keys.indexKeyId()));
-    }
-
-    private static Stream<String> names(byte[] plain) {
-        try {
-            return Content.of(plain).names();
-        } catch (MalformedException e) {
-            return Stream.of("nothing that anybody touched");
-        }
     }
 }

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.Digest;
 import health.countersign.domain.DisclosableField;
@@ -99,6 +100,28 @@ class LateReaderTest extends RestrictionTestBase {
         assertThat(member("lab").names(card)).contains(OTHER.name());
         assertThat(decryptable("lab", mixed)).containsExactly("other");
         assertThat(missing("lab")).isEmpty();
+    }
+
+    @Test
+    void lateReadersGetOnlyTheCurrentVersionOfALocationOnACardWithRestrictedEntries() throws Exception {
+        Organization lab = consortium.newcomer("lab");
+        consortium.amend(members -> Stream.concat(members, Stream.of(lab)));
+        card = CardId.random();
+        Content.Entry home = InMemoryConsortium.entry("Location", "home", "\"name\":\"Shelter\"");
+        ProposalSubmitted opening =
+                write(A, InMemoryConsortium.opening(card, parties(A, B), InMemoryConsortium.patient(), home));
+        write(A, labeled("R", SECRET));
+        write(A, InMemoryConsortium.entry("Location", "home", "\"status\":\"inactive\""));
+
+        write(A, handover(A, false, A, B, CLINIC));
+        exchangeKeys();
+        write(A, handover(A, false, A, CLINIC, "lab"));
+        KeyExchangeFixture.exchange(List.of(member(CLINIC), member("lab")));
+
+        for (String reader : List.of(CLINIC, "lab")) {
+            assertThat(decryptable(reader, opening)).containsExactly("p1");
+            assertThat(member(reader).names(card)).contains("Patient/p1", home.name());
+        }
     }
 
     @Test

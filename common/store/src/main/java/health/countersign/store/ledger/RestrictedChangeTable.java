@@ -76,6 +76,12 @@ public record RestrictedChangeTable(SqlSession session) {
                 card.value());
     }
 
+    /** Returns whether any medical entry of a card has had a restricted version. */
+    public boolean hasMedicalChanges(CardId card) {
+        return session.exists(
+                "SELECT 1 FROM restricted_entries WHERE card = ? AND section = 'medical' LIMIT 1", card.value());
+    }
+
     /** Returns whether the current version of any medical entry of a card is withheld from this organization. */
     public boolean hasWithheldEntries(CardId card) {
         return session.exists(
