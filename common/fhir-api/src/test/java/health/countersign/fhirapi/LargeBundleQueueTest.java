@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class LargeBundleQueueTest {
     private static final Caller CALLER =
-            new Caller(new OrganizationId("hospital-a"), Set.of(), "feed", Optional.empty(), Instant.now());
+            new Caller(new OrganizationId("hospital-a"), Set.of(), "feed", Optional.empty(), Instant.EPOCH);
 
     private final LargeBundleQueue<String> queue = new LargeBundleQueue<>();
     private final List<Work> started = new ArrayList<>();
@@ -66,7 +66,7 @@ class LargeBundleQueueTest {
         send("a", () -> true);
 
         send(
-                new Caller(CALLER.organization(), Set.of(), "other", Optional.empty(), Instant.now()),
+                new Caller(CALLER.organization(), Set.of(), "other", Optional.empty(), Instant.EPOCH),
                 "a",
                 70_000,
                 Cancellation.NEVER);

@@ -89,7 +89,10 @@ record CitationApi(
      * @param confidential whether the requester will make its claim confidential if the entry is restricted
      */
     private record Request(
-            String wanted, Optional<FhirReference> visit, Function<CitationProofIssuer, Citation> citing, boolean confidential) {}
+            String wanted,
+            Optional<FhirReference> visit,
+            Function<CitationProofIssuer, Citation> citing,
+            boolean confidential) {}
 
     private void ofChange(RoutingContext context) {
         Caller caller = BearerAuthHandler.caller(context, ApiScopes.CITE);
@@ -101,7 +104,8 @@ record CitationApi(
         Request request = new Request(
                 change.hex(),
                 RequestParameterParser.visit(context),
-                issuer -> issuer.cite(card, caller.organization(), change, entry, fields), false);
+                issuer -> issuer.cite(card, caller.organization(), change, entry, fields),
+                false);
         respondWithOne(context, caller, card, request);
     }
 
@@ -126,7 +130,8 @@ record CitationApi(
             throw Problems.malformed("'fields' must not include 'content' here. Request each such citation singly.");
         }
         boolean confidential = "true".equals(context.request().getParam("confidential"));
-        JsonBodyParser.tree(context).map(CitationBatch::of)
+        JsonBodyParser.tree(context)
+                .map(CitationBatch::of)
                 .compose(batch -> cite(
                         context,
                         caller,
@@ -153,11 +158,13 @@ record CitationApi(
         return response;
     }
 
-    private static Request request(Caller caller, CardId card, CitationQuery query, Set<DisclosableField> fields, boolean confidential) {
+    private static Request request(
+            Caller caller, CardId card, CitationQuery query, Set<DisclosableField> fields, boolean confidential) {
         return new Request(
                 query.reference().text(),
                 query.visit(),
-                issuer -> issuer.cite(card, caller.organization(), query.reference(), fields), confidential);
+                issuer -> issuer.cite(card, caller.organization(), query.reference(), fields),
+                confidential);
     }
 
     private void respondWithOne(RoutingContext context, Caller caller, CardId card, Request request) {
@@ -218,9 +225,9 @@ record CitationApi(
         long start = System.nanoTime();
         CitationProofIssuer issuer = new CitationProofIssuer(self, session, contents, caller.requestTime());
         if (requests.get(0).confidential()) {
- issuer.forConfidentialClaims();
- }
- boolean behind = after.filter(change -> !new CommittedChangeTable(session).isCommitted(change, card))
+            issuer.forConfidentialClaims();
+        }
+        boolean behind = after.filter(change -> !new CommittedChangeTable(session).isCommitted(change, card))
                 .isPresent();
         List<CitationResult> results = new ArrayList<>();
         for (Request request : requests) {

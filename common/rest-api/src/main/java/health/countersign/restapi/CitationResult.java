@@ -34,7 +34,9 @@ record CitationResult(Optional<Citation> citation, Optional<Problem> problem, Op
      * @param wanted the requested entry or change
      */
     static CitationResult refused(ProblemException refusal, String wanted) {
-        boolean revealing = refusal.problem().status() == 409 || BilledVisitCheck.isRefusal(refusal) || refusal.problem().code().equals(ConfidentialCare.FEATURE_MISSING);
+        boolean revealing = refusal.problem().status() == 409
+                || BilledVisitCheck.isRefusal(refusal)
+                || refusal.problem().code().equals(ConfidentialCare.FEATURE_MISSING);
         return new CitationResult(
                 Optional.empty(),
                 Optional.of(refusal.problem()),

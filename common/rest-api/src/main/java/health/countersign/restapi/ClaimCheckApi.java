@@ -39,10 +39,20 @@ record ClaimCheckApi(LocalMember self, StoreExecutor store, AccessAuditor audito
         Cancellation cancellation = Cancellation.of(context);
         JsonBodyParser.tree(context)
                 .map(ClaimCheck::of)
-                .compose(check -> limiter.run(cancellation, () -> store.read(cancellation, session -> RestrictedFactMatcher.answer(
-                        new BillingOfficeResolver(self, session, caller.requestTime()), card, caller.organization(), check)))
- .compose(results -> auditor.record(caller, card, description(check), purpose).map(results)))
-                .compose(results -> ApiResponse.json(200, Buffer.buffer(CanonicalJson.bytes(ClaimCheck.response(results)))).send(context))
+                .compose(check -> limiter.run(
+                                cancellation,
+                                () -> store.read(
+                                        cancellation,
+                                        session -> RestrictedFactMatcher.answer(
+                                                new BillingOfficeResolver(self, session, caller.requestTime()),
+                                                card,
+                                                caller.organization(),
+                                                check)))
+                        .compose(results -> auditor.record(caller, card, description(check), purpose)
+                                .map(results)))
+                .compose(results -> ApiResponse.json(
+                                200, Buffer.buffer(CanonicalJson.bytes(ClaimCheck.response(results))))
+                        .send(context))
                 .onFailure(context::fail);
     }
 

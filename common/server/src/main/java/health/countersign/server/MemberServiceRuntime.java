@@ -206,8 +206,7 @@ public final class MemberServiceRuntime {
         return new SharedApiDependencies(
                 self,
                 store,
-                new SubmissionComponents(
-                        citations, submitter),
+                new SubmissionComponents(citations, submitter),
                 waiters,
                 dependencies.clock(),
                 new ProposalStatusRenderer(self, new FindingCatalog(rules.catalog())),
@@ -267,8 +266,9 @@ public final class MemberServiceRuntime {
                     keys.start(group + ".keys", caughtUp);
                     new RestrictionChangeProposer(self, store, submitter, dependencies.clock())
                             .start(periodicTasks, caughtUp);
-                    new ClaimRestrictionProposer(self, store, submitter, citations, dependencies.clock()).start(periodicTasks, caughtUp);
- new DirectorySharingTask(self, store, submitter, dependencies.clock())
+                    new ClaimRestrictionProposer(self, store, submitter, citations, dependencies.clock())
+                            .start(periodicTasks, caughtUp);
+                    new DirectorySharingTask(self, store, submitter, dependencies.clock())
                             .start(periodicTasks, caughtUp);
                     amendments.start();
                     receipts.start(periodicTasks);

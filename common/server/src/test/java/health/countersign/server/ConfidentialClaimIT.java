@@ -62,9 +62,11 @@ class ConfidentialClaimIT extends MemberApiTestBase {
         JsonObject secret = claim("Encounter/e1", "F11.21");
         JsonObject ordinary = claim("Encounter/e2", ORDINARY);
 
-        JsonArray responses = expect(200, await(request(OFFICE, HttpMethod.POST, "/fhir")
-                        .putHeader("prefer", "wait=20, handling=lenient")
-                        .sendJsonObject(bundle("transaction", entry(secret), entry(ordinary)))))
+        JsonArray responses = expect(
+                        200,
+                        await(request(OFFICE, HttpMethod.POST, "/fhir")
+                                .putHeader("prefer", "wait=20, handling=lenient")
+                                .sendJsonObject(bundle("transaction", entry(secret), entry(ordinary)))))
                 .bodyAsJsonObject()
                 .getJsonArray("entry");
         awaitAll();
@@ -73,7 +75,8 @@ class ConfidentialClaimIT extends MemberApiTestBase {
         assertThat(responses.getJsonObject(1).encode()).doesNotContain("claim-confidential");
         assertThat(section(CLINIC, card, "billing").encode()).contains(ORDINARY).doesNotContain("F11");
         assertThat(guardianView(HOSPITAL)).contains(ORDINARY, "claimState").doesNotContain("F11");
-        assertThat(read(CLINIC, "/v1/unbilled-visits?patient=" + patient).getJsonArray("visits")).isEmpty();
+        assertThat(read(CLINIC, "/v1/unbilled-visits?patient=" + patient).getJsonArray("visits"))
+                .isEmpty();
         assertThat(auditedReads(HOSPITAL, card)).contains("citation search codes");
     }
 
@@ -81,7 +84,9 @@ class ConfidentialClaimIT extends MemberApiTestBase {
     void missingDiagnosisDoesNotRefuseTheClaim() {
         record(encounter(patient));
         JsonObject claim = claim("Encounter/e1", ORDINARY)
-                .put("diagnosis", JsonArray.of(json("{sequence: 1, diagnosisReference: ?}", reference("Condition/none"))));
+                .put(
+                        "diagnosis",
+                        JsonArray.of(json("{sequence: 1, diagnosisReference: ?}", reference("Condition/none"))));
         bill(claim);
 
         assertThat(readers(claim)).contains(CLINIC);
@@ -95,7 +100,9 @@ class ConfidentialClaimIT extends MemberApiTestBase {
         bill(claim);
         JsonObject response = json(
                 "{resourceType: 'ClaimResponse', id: ?, status: 'active', outcome: 'complete', patient: ?, request: ?}",
-                UUID.randomUUID().toString(), reference("Patient/" + patient), reference("Claim/" + claim.getString("id")));
+                UUID.randomUUID().toString(),
+                reference("Patient/" + patient),
+                reference("Claim/" + claim.getString("id")));
         committed(CLINIC, submit(INSURER, changes(card), response));
         awaitAll();
         JsonObject before = read(INSURER, path(claim)).getJsonObject("meta");
@@ -123,7 +130,8 @@ class ConfidentialClaimIT extends MemberApiTestBase {
 
     /** Waits until all organizations have the card's changes so far. */
     private void awaitAll() {
-        JsonObject marker = submit(HOSPITAL, changes(card), observation(UUID.randomUUID().toString(), patient));
+        JsonObject marker =
+                submit(HOSPITAL, changes(card), observation(UUID.randomUUID().toString(), patient));
         for (String member : List.of(HOSPITAL, CLINIC, OFFICE, INSURER)) {
             until(() -> proposal(member, marker.getString("change")).getString("state"), "committed"::equals);
         }
@@ -142,9 +150,12 @@ class ConfidentialClaimIT extends MemberApiTestBase {
     private String guardianView(String member) {
         String token = consortium.guardianToken(member, "father", patient);
         return Stream.of("", "/history")
-                .map(route -> expect(200, await(consortium.anonymous(member, HttpMethod.GET, "/v1/cards/" + card + route)
-                                .bearerTokenAuthentication(token)
-                                .send()))
+                .map(route -> expect(
+                                200,
+                                await(consortium
+                                        .anonymous(member, HttpMethod.GET, "/v1/cards/" + card + route)
+                                        .bearerTokenAuthentication(token)
+                                        .send()))
                         .bodyAsString())
                 .collect(Collectors.joining());
     }
@@ -158,11 +169,15 @@ class ConfidentialClaimIT extends MemberApiTestBase {
     }
 
     private JsonObject diagnosis() {
-        return json("{resourceType: 'Condition', id: 'd1', subject: ?, code: ?}", reference("Patient/" + patient), icd(SECRET));
+        return json(
+                "{resourceType: 'Condition', id: 'd1', subject: ?, code: ?}",
+                reference("Patient/" + patient),
+                icd(SECRET));
     }
 
     private JsonObject claim(String visit, String diagnosis) {
-        return json("""
+        return json(
+                """
                 {resourceType: 'Claim', id: ?, status: 'active', use: 'claim', type: {text: 'professional'},
                  patient: ?, created: '2026-03-10', diagnosis: [{sequence: 1, diagnosisCodeableConcept: ?}],
                  item: [{sequence: 1, productOrService: {text: 'visit'}, encounter: [?]}]}

@@ -27,7 +27,8 @@ record ClaimConfidentialityNotice(String code, String text) {
 
     /** Returns the notices about the entries of a committed change, by {@code Type/id}. */
     static Map<String, ClaimConfidentialityNotice> of(SqlSession session, ChangeId change) {
-        List<EntryTable.EntryKey> entries = new ProposalTable(session).summary(change)
+        List<EntryTable.EntryKey> entries = new ProposalTable(session)
+                .summary(change)
                 .filter(summary -> Confidentiality.NORMAL.appliesTo(summary.section()))
                 .map(summary -> new EntryTable(session).keys(change))
                 .orElse(List.of());
@@ -37,7 +38,8 @@ record ClaimConfidentialityNotice(String code, String text) {
         Header header = RestrictedEntryAccess.findHeader(session, change).orElseThrow();
         Map<String, ClaimConfidentialityNotice> notices = new HashMap<>();
         if (header.isConfidentialClaim()) {
-            entries.forEach(entry -> notices.put(entry.name(), confidential(header.audience().orElseThrow())));
+            entries.forEach(entry ->
+                    notices.put(entry.name(), confidential(header.audience().orElseThrow())));
         } else if (lacksProtection(session, header.card())) {
             entries.stream()
                     .filter(entry -> entry.type().equals("Claim"))
@@ -59,7 +61,9 @@ record ClaimConfidentialityNotice(String code, String text) {
         return new ClaimConfidentialityNotice(
                 "claim-confidential",
                 "This entry may concern confidential care, so only these organizations can read it: %s."
-                        .formatted(audience.members().stream().map(OrganizationId::value).collect(Collectors.joining(", "))));
+                        .formatted(audience.members().stream()
+                                .map(OrganizationId::value)
+                                .collect(Collectors.joining(", "))));
     }
 
     private static ClaimConfidentialityNotice unprotected() {
@@ -72,6 +76,7 @@ record ClaimConfidentialityNotice(String code, String text) {
 
     /** Adds this notice to the outcome of a response entry. */
     void addTo(ObjectNode entry) {
-        OperationOutcomeFormatter.addWarning(entry, new OperationOutcomeIssue("informational", code, text, Optional.empty()));
+        OperationOutcomeFormatter.addWarning(
+                entry, new OperationOutcomeIssue("informational", code, text, Optional.empty()));
     }
 }

@@ -122,16 +122,21 @@ final class EntryResponseCollector {
     }
 
     private Future<Void> addClaimNotices(List<Integer> indexes, ChangeId change) {
-        if (indexes.stream().map(bundle::write).noneMatch(write -> Confidentiality.NORMAL.appliesTo(
-                ResourceSectionTable.r4().sectionOf(write.card(), write.entry().type())))) {
+        if (indexes.stream()
+                .map(bundle::write)
+                .noneMatch(write -> Confidentiality.NORMAL.appliesTo(ResourceSectionTable.r4()
+                        .sectionOf(write.card(), write.entry().type())))) {
             return Future.succeededFuture();
         }
         return store.read(session -> {
                     Map<String, ClaimConfidentialityNotice> notices = new HashMap<>();
-                    new ProposalGroupFinder(session).upTo(change).forEach(part -> notices.putAll(ClaimConfidentialityNotice.of(session, part)));
+                    new ProposalGroupFinder(session)
+                            .upTo(change)
+                            .forEach(part -> notices.putAll(ClaimConfidentialityNotice.of(session, part)));
                     return notices;
                 })
-                .onSuccess(notices -> indexes.forEach(index -> Optional.ofNullable(notices.get(bundle.write(index).entry().name()))
+                .onSuccess(notices -> indexes.forEach(index -> Optional.ofNullable(
+                                notices.get(bundle.write(index).entry().name()))
                         .ifPresent(notice -> notice.addTo(results.get(index)))))
                 .mapEmpty();
     }

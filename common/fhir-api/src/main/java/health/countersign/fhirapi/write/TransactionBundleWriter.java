@@ -67,9 +67,11 @@ record TransactionBundleWriter(
     }
 
     /** Only the signer knows which billing entries are confidential. If it reports parts, each becomes a change. */
-    private Future<Completion> writeInParts(List<List<Integer>> groups, SubmitResult.Refused refused, List<List<Integer>> next) {
+    private Future<Completion> writeInParts(
+            List<List<Integer>> groups, SubmitResult.Refused refused, List<List<Integer>> next) {
         List<List<?>> parts = MixedAudienceProblem.parts(refused.problem());
-        List<List<Integer>> split = groups.stream().flatMap(group -> split(group, parts).stream()).toList();
+        List<List<Integer>> split =
+                groups.stream().flatMap(group -> split(group, parts).stream()).toList();
         if (split.size() == groups.size()) {
             return Future.failedFuture(refused.cause());
         }
@@ -80,7 +82,10 @@ record TransactionBundleWriter(
 
     private List<List<Integer>> split(List<Integer> group, List<List<?>> parts) {
         List<List<Integer>> split = parts.stream()
-                .map(names -> group.stream().filter(index -> names.contains(bundle.write(index).entry().name())).toList())
+                .map(names -> group.stream()
+                        .filter(index ->
+                                names.contains(bundle.write(index).entry().name()))
+                        .toList())
                 .filter(part -> !part.isEmpty())
                 .toList();
         return split.isEmpty() ? List.of(group) : split;

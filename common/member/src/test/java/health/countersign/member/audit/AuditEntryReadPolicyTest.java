@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AuditEntryReadPolicyTest extends InMemoryConsortiumTestBase {
     private static final OrganizationId OWN = new OrganizationId("hospital-a");
     private static final Set<String> PATIENT_SCOPES = Set.of("patient/*.read");
-    private static final Caller STAFF = new Caller(OWN, Set.of("cards:read"), "nurse", Instant.now());
-    private static final Caller PATIENT = new Caller(OWN, PATIENT_SCOPES, "anna", Optional.of("p"), Instant.now());
+    private static final Caller STAFF = new Caller(OWN, Set.of("cards:read"), "nurse", Instant.EPOCH);
+    private static final Caller PATIENT = new Caller(OWN, PATIENT_SCOPES, "anna", Optional.of("p"), Instant.EPOCH);
     private static final Caller GUARDIAN =
-            new Caller(OWN, PATIENT_SCOPES, "father", Optional.empty(), Optional.of(Set.of("p")), false, Instant.now());
+            new Caller(OWN, PATIENT_SCOPES, "father", Optional.empty(), Optional.of(Set.of("p")), false, Instant.EPOCH);
 
     private final CardId card = CardId.random();
 
