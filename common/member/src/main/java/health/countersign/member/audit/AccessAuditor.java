@@ -4,6 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.platform.http.TransientFailure;
 import health.countersign.store.audit.AuditActor;
 import health.countersign.store.audit.AuditLogTable;
@@ -170,14 +171,17 @@ public final class AccessAuditor {
                 : Future.failedFuture(failure);
     }
 
-    private static void log(AccessEvent accessEvent) {
+    /** Logs an access without its query and free text, because no erasure reaches the application log. */
+    static void log(AccessEvent accessEvent) {
         LOG.atWarn()
                 .addKeyValue("at", accessEvent.at())
                 .addKeyValue("organization", accessEvent.organization())
                 .addKeyValue("subject", accessEvent.subject())
                 .addKeyValue("card", accessEvent.card())
-                .addKeyValue("what", accessEvent.what())
-                .addKeyValue("reason", accessEvent.reason().orElse(""))
+                .addKeyValue("what", accessEvent.what().split("[^a-z]", 2)[0])
+                .addKeyValue(
+                        "reason",
+                        accessEvent.reason().map(PurposeOfUseParser::code).orElse(""))
                 .log("served an emergency read before its audit log entry was stored");
     }
 }
