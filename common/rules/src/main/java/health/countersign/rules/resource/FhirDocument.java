@@ -13,9 +13,12 @@ import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhir.value.OriginalLinks;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +40,7 @@ public record FhirDocument(JsonNode bundle, Bytes content, String contentType) {
     private static final int MAX_ORIGINAL_BYTES = 10_000_000;
 
     private static final String TYPE = "resourceType";
+    private static final Pattern PATIENT_REFERENCE = Pattern.compile("\\bPatient/([^/]+)");
 
     /** The sections that every party needs for its review, so that a document's mark does not apply to them. */
     private static final Set<Section> SHARED_SECTIONS = Set.of(Section.IDENTITY, Section.CONSENT);
@@ -79,6 +83,9 @@ public record FhirDocument(JsonNode bundle, Bytes content, String contentType) {
     public Optional<String> originalObstacle() {
         if (ofType("Patient").count() > 1 || ofType("Bundle").findAny().isPresent()) {
             return Optional.of("It has several Patients or a nested Bundle, so it may contain another person's data.");
+        }
+        if (namesAnotherPatient()) {
+            return Optional.of("A resource of an unsupported type names another Patient.");
         }
         return content.length() > MAX_ORIGINAL_BYTES ? Optional.of("It exceeds the limit of 10 MB.") : Optional.empty();
     }
@@ -124,6 +131,26 @@ public record FhirDocument(JsonNode bundle, Bytes content, String contentType) {
                 .put("contentType", contentType)
                 .put("data", Base64.getEncoder().encodeToString(content.array()));
         return original;
+    }
+
+    /** Checks the resources of unsupported types, because only the original would put them on the card. */
+    private boolean namesAnotherPatient() {
+        Map<Boolean, List<JsonNode>> bySupport = resources()
+                .collect(Collectors.partitioningBy(resource ->
+                        ResourceSectionTable.r4().supports(resource.path(TYPE).asText())));
+        Set<String> known = Stream.concat(
+                        ofType("Patient").map(patient -> patient.path("id").asText()),
+                        bySupport.get(true).stream().flatMap(FhirDocument::referencedPatients))
+                .collect(Collectors.toSet());
+        return bySupport.get(false).stream()
+                .anyMatch(resource -> resource.findValuesAsText(TYPE).contains("Patient")
+                        || !referencedPatients(resource).allMatch(known::contains));
+    }
+
+    private static Stream<String> referencedPatients(JsonNode resource) {
+        return resource.findValuesAsText("reference").stream()
+                .flatMap(reference -> PATIENT_REFERENCE.matcher(reference).results())
+                .map(match -> match.group(1));
     }
 
     private Stream<JsonNode> ofType(String type) {
