@@ -112,8 +112,7 @@ final class ExportFileReader {
             lastEntry = "";
         }
         SqlSession session = selection.access().session();
-        FhirResourceRenderer renderer = new FhirResourceRenderer(
-                new ResourceRepository(session), selection.access().now());
+        FhirResourceRenderer renderer = new FhirResourceRenderer(new ResourceRepository(session), selection.access());
         for (CurrentResourceVersion resource : new CardResourceScanner(session)
                 .changedSince(card.card(), card.since(), type, lastEntry, MAX_RESOURCES - examined)) {
             examined++;

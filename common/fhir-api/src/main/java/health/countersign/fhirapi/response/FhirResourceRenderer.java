@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.JsonEditor;
+import health.countersign.fhir.claim.AdjustmentReferenceRedactor;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.LogicalReference;
 import health.countersign.member.access.ConsentEffect;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.rule.ClaimReplacementFinder;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Renders card entries as FHIR resources for clients. It sets the ids and versions that the entries have on this server
@@ -39,6 +42,7 @@ public final class FhirResourceRenderer {
 
     private final ResourceRepository resources;
     private final Instant now;
+    private final Predicate<String> redactsAdjustments;
     private final Map<CardId, ReferencedResourceLookup> links = new HashMap<>();
     private final Map<CardId, Map<String, String>> replaced = new HashMap<>();
 
@@ -48,7 +52,17 @@ public final class FhirResourceRenderer {
      * @param now the time for which the effect of a Consent is reported
      */
     public FhirResourceRenderer(ResourceRepository resources, Instant now) {
+        this(resources, now, type -> false);
+    }
+
+    /** Creates the renderer for a read, which also redacts the values that the caller must not see. */
+    public FhirResourceRenderer(ResourceRepository resources, ResourceAccessPolicy access) {
+        this(resources, access.now(), access::redactsAdjustments);
+    }
+
+    private FhirResourceRenderer(ResourceRepository resources, Instant now, Predicate<String> redactsAdjustments) {
         this.now = now;
+        this.redactsAdjustments = redactsAdjustments;
         this.resources = resources;
     }
 
@@ -116,6 +130,9 @@ public final class FhirResourceRenderer {
             edits.replace("/id", resource.name());
         }
         applyMeta(edits, tree.path(META), serverMeta(tree, resource, content));
+        if (redactsAdjustments.test(resource.type())) {
+            new AdjustmentReferenceRedactor(tree).redactions().forEach(edits::replace);
+        }
         FoundReference.in(tree).forEach(found -> references.rewrite(edits, tree, found));
         return edits;
     }

@@ -56,7 +56,7 @@ public final class FhirReader {
             String baseUrl) {
         this.resources = new ResourceRepository(session);
         this.access = access;
-        this.renderer = new FhirResourceRenderer(resources, access.now());
+        this.renderer = new FhirResourceRenderer(resources, access);
         this.provenances = new ProvenanceRenderer(session, access, searchVisibility);
         this.members = new MemberOrganizationRenderer(searchVisibility);
         this.searchVisibility = searchVisibility;

@@ -41,8 +41,7 @@ final class SummaryEntrySet {
             MedicalRecordReader record, CurrentResourceVersion patient, Predicate<CurrentResourceVersion> isAllowed) {
         this.record = record;
         this.isAllowed = isAllowed;
-        this.renderer =
-                new FhirResourceRenderer(record.resources(), record.access().now());
+        this.renderer = new FhirResourceRenderer(record.resources(), record.access());
         this.patient = patient;
         add(patient);
     }

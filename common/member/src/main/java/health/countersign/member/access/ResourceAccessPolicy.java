@@ -2,9 +2,11 @@ package health.countersign.member.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Amendment;
+import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
+import health.countersign.fhir.claim.AdjustmentReferenceRedactor;
 import health.countersign.fhir.search.IndexedSearchValues;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
@@ -23,8 +25,10 @@ import health.countersign.store.ledger.LockedCardFinder;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -36,6 +40,7 @@ import java.util.stream.Stream;
  */
 public final class ResourceAccessPolicy {
     private static final String LOCATION = "Location";
+    private static final String CLAIM_RESPONSE = "ClaimResponse";
 
     private final ResourceRepository resources;
     private final Caller caller;
@@ -44,6 +49,7 @@ public final class ResourceAccessPolicy {
     private final ScopeMatcher scopes;
     private final CardLockFilter locks;
     private final Optional<GuardianFilter> guardian;
+    private final Map<CardId, Boolean> namesOtherPatients = new HashMap<>();
 
     private ResourceAccessPolicy(ResourceRepository resources, Caller caller, SmartScopeOperation permission) {
         Instant now = caller.requestTime();
@@ -158,7 +164,31 @@ public final class ResourceAccessPolicy {
                 || (scopes.covers(type, card, () -> IndexedSearchValues.of(AuthoredEntry.parse(entry.body())))
                         && resources.onCard(card, Optional.of(type), entry.id()).stream()
                                 .allMatch(current -> scopes.covers(type, card, current::search)));
-        return inScope && isVisible(entry);
+        return inScope && isVisible(entry) && !(redactsAdjustments(type) && namesOtherPatient(entry.body()));
+    }
+
+    /**
+     * Returns whether the caller must not see the references of provider-level adjustments in resources of a type.
+     * Release 0.4.0 stored references that can name another patient. A patient or a guardian gets such a response only
+     * in redacted form, and never as a signed version.
+     */
+    public boolean redactsAdjustments(String type) {
+        return (caller.isPatient() || caller.isGuardian())
+                && (type.equals(CLAIM_RESPONSE) || type.equals(SmartScope.ANY));
+    }
+
+    private boolean namesOtherPatient(CardId card) {
+        return namesOtherPatients.computeIfAbsent(
+                card,
+                id -> resources.ofCard(id, CLAIM_RESPONSE).stream()
+                        .anyMatch(response ->
+                                namesOtherPatient(resources.content(response).body())));
+    }
+
+    private static boolean namesOtherPatient(Bytes response) {
+        return !new AdjustmentReferenceRedactor(AuthoredEntry.parse(response))
+                .redactions()
+                .isEmpty();
     }
 
     /** Returns whether the locks and a guardian's limits allow a resource, regardless of the scopes. */
@@ -197,7 +227,8 @@ public final class ResourceAccessPolicy {
         return guardian.isEmpty()
                 && scopes.coversAll(type, card)
                 && locks.servesAll(type, card)
-                && !hidesHomes(type, card);
+                && !hidesHomes(type, card)
+                && !(redactsAdjustments(type) && namesOtherPatient(card));
     }
 
     /** Returns the number of allowed resources of a type, or empty if each resource would have to be checked. */

@@ -1,6 +1,7 @@
 package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.claim.AdjustmentReferenceRedactor;
 import health.countersign.fhir.claim.ClaimResponseReader;
 import health.countersign.fhir.claim.Payer;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
@@ -57,7 +58,7 @@ record PayerNotice(JsonNode claim, JsonNode response, String code, String text) 
 
     private static Optional<PayerNotice> ofWithheldReferences(InsurerPaymentDecision decision) {
         String adjustments = decision.segments().providerAdjustments().stream()
-                .filter(plb -> plb.get(3, 2).equals(PayerSegments.WITHHELD_REFERENCE))
+                .filter(plb -> plb.get(3, 2).equals(AdjustmentReferenceRedactor.WITHHELD))
                 .map(plb -> plb.get(3, 1) + " " + plb.get(4))
                 .collect(Collectors.joining(", "));
         String text =

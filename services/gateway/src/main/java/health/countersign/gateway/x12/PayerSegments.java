@@ -15,8 +15,6 @@ import java.util.Optional;
  * for which FHIR has no element, such as remark codes. The amounts of a claim are never read from them.
  */
 public record PayerSegments(Loop all) {
-    /** The text that replaces the reference of a provider-level adjustment if it may name another patient. */
-    public static final String WITHHELD_REFERENCE = "ASK PAYER";
     /** Reads the segments of a response or an item. There are none unless the response came from an 835. */
     static PayerSegments of(JsonNode element) {
         return new PayerSegments(new Loop(X12Extension.SEGMENT

@@ -1,8 +1,10 @@
 package health.countersign.gateway.x12.payer;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhir.claim.AdjustmentReferenceRedactor;
 import health.countersign.fhir.claim.ClaimResponseReader;
 import health.countersign.fhir.claim.Settlement;
 import health.countersign.gateway.journal.MessageWarning;
@@ -16,6 +18,7 @@ import health.countersign.gateway.x12.syntax.X12Exception;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -139,9 +142,11 @@ record ClaimResponseMapper(ObjectNode response, List<MessageWarning> warnings) {
     }
 
     private void addProviderAdjustments(RemittedClaim payment) {
-        List<Segment> adjustments = new AdjustmentReferenceFilter(payment).adjustments();
-        PayerSegments.add(response, adjustments);
-        if (!adjustments.equals(payment.providerAdjustments())) {
+        PayerSegments.add(response, payment.providerAdjustments());
+        Map<String, String> redactions = new AdjustmentReferenceRedactor(response).redactions();
+        redactions.forEach((pointer, text) ->
+                response.withObject(JsonPointer.compile(pointer).head()).put("valueString", text));
+        if (!redactions.isEmpty()) {
             warnings.add(MessageWarning.routine("reference-withheld: The reference of an adjustment (PLB) may name"
                     + " another patient, so the provider receives only its reason and amount."));
         }
