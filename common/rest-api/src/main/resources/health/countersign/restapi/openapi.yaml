@@ -1338,8 +1338,10 @@ paths:
                   revision: {type: string, description: Changes with each erasure. Empty if nothing has been erased.}
                   verdicts:
                     type: array
-                    description: "`unregistered` marks a later message about an erased patient who has no new card."
-                    items: {type: string, enum: [keep, erase, unregistered]}
+                    description: |
+                      `unregistered` marks a later message about an erased patient who has no new card. `uncertain`
+                      marks a message that may be about an erased patient or about another person, such as a twin.
+                    items: {type: string, enum: [keep, erase, unregistered, uncertain]}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}

@@ -66,7 +66,8 @@ public record MessageSubject(List<Identifier> identifiers, String family, String
     }
 
     private static String cut(String text) {
-        String stripped = text.strip();
+        // PostgreSQL refuses a query that has a NUL character, which would fail the check of a whole page of messages.
+        String stripped = text.replace('\0', ' ').strip();
         return stripped.codePointCount(0, stripped.length()) <= MAX_LENGTH
                 ? stripped
                 : stripped.substring(0, stripped.offsetByCodePoints(0, MAX_LENGTH));

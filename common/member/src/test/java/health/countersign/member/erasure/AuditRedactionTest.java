@@ -6,6 +6,8 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.HashChainVerifier;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.fhir.identity.MessageSubject;
+import health.countersign.fhir.value.Identifier;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.store.Database;
@@ -15,12 +17,14 @@ import health.countersign.store.audit.AuditLogVerifier;
 import health.countersign.store.engine.Durability;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.erased.ErasedDataRegistry;
+import health.countersign.store.erased.ErasedMessageMatcher;
 import health.countersign.store.erased.ErasedPatientQueryRedactor;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,6 +104,22 @@ class AuditRedactionTest extends InMemoryConsortiumTestBase {
                         .map(about -> new AccessEvent(1, HOSPITAL, "gateway", about, query))
                         .toList()));
         assertThat(later).extracting(AccessEvent::what).containsExactly(redacted, query);
+    }
+
+    @Test
+    void erasureOfAnEarlierReleaseReachesTheGatewaysAfterTheUpgrade() throws Exception {
+        ErasureFixture.erase(consortium, card, Section.IDENTITY);
+        hospital.run(
+                session -> session.updateAuditLog("DELETE FROM erasure_history", List.<Object[]>of(new Object[0])));
+        hospital.database().close();
+        MessageSubject subject =
+                new MessageSubject(List.of(Identifier.ofSearch("|ZQ-880417")), "Quastenflößer", "Final", "1958-11-23");
+
+        try (Database database = Database.open(settings(HOSPITAL))) {
+            ErasedMessageMatcher.Verdict verdict = database.read(session -> new ErasedMessageMatcher(session)
+                    .check(new ErasedMessageMatcher.Message(0, Set.of(), List.of(), subject)));
+            assertThat(verdict).isEqualTo(ErasedMessageMatcher.Verdict.ERASE);
+        }
     }
 
     @Test

@@ -42,8 +42,8 @@ class ErasedMessageMatcherTest extends InMemoryConsortiumTestBase {
         assertThat(revision()).isNotEmpty();
         assertThat(List.of(
                         subject("|M-9001", "ANNA", ""),
-                        subject("|M-9001", "ANNIE", BORN),
-                        subject("urn:mrn|R-4711", "Other", "2001-01-01"),
+                        subject("|M-9001", "ANNA", BORN),
+                        subject("urn:mrn|R-4711", "Anna", "0000-01-01"),
                         subject("|000000", "Anna", BORN),
                         MessageSubject.ofValues(Stream.of("M9001"))))
                 .allSatisfy(subject -> assertThat(check(BEFORE, subject)).isEqualTo(Verdict.ERASE));
@@ -61,6 +61,25 @@ class ErasedMessageMatcherTest extends InMemoryConsortiumTestBase {
                         subject("urn:other|R-4711", "Other", "2001-01-01"),
                         subject("urn:mrn|R-5000", "Anna", BORN)))
                 .allSatisfy(subject -> assertThat(check(BEFORE, subject)).isEqualTo(Verdict.KEEP));
+    }
+
+    @Test
+    void asksIfTheMessageMayBeAboutARelativeWithoutACard() {
+        CardId newborn = register("Baby Boy", "R-4714");
+        ErasureFixture.erase(consortium, card, Section.IDENTITY);
+        ErasureFixture.erase(consortium, newborn, Section.IDENTITY);
+
+        assertThat(List.of(
+                        subject("|M-9001", "TWIN", BORN),
+                        subject("|M-9001", "ANNA", "1990-01-01"),
+                        subject("|M-9001", "BABY BOY", BORN),
+                        subject("urn:mrn|R-4711", "Twin", BORN),
+                        subject("urn:mrn|R-4711", "Other", "2001-01-01")))
+                .allSatisfy(subject -> {
+                    assertThat(check(BEFORE, subject)).isEqualTo(Verdict.UNCERTAIN);
+                    assertThat(check(AFTER, subject)).isEqualTo(Verdict.UNCERTAIN);
+                });
+        assertThat(check(BEFORE, subject("urn:mrn|R-4714", "Baby Boy", BORN))).isEqualTo(Verdict.ERASE);
     }
 
     @Test

@@ -18,6 +18,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.Section;
+import health.countersign.fhir.identity.MessageSubject;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
@@ -39,8 +40,11 @@ import health.countersign.store.audit.AuditLogVerifier;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.Durability;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.SamePatientDecision;
 import health.countersign.store.erased.ErasedCopyTable;
+import health.countersign.store.erased.ErasedMessageMatcher;
+import health.countersign.store.erased.ErasureHistoryTable;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.EpochTable;
@@ -52,6 +56,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
@@ -201,6 +207,30 @@ class OwnCopyErasureServiceTest extends InMemoryConsortiumTestBase {
 
         assertThat(clinic().names(card)).isEmpty();
         assertThat(clinic().names(other)).contains("Observation/" + MARKER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void coversTheMessagesAtTheOwnGatewaysOnly(boolean erasedByEarlierRelease) throws Exception {
+        open(A, B, CLINIC);
+        handOver(A, true, A, B);
+        erase(false);
+        if (erasedByEarlierRelease) {
+            clinic().run(session ->
+                    session.updateAuditLog("DELETE FROM erasure_history", List.<Object[]>of(new Object[0])));
+        }
+        clinic().database().close();
+        ErasedMessageMatcher.Message message = new ErasedMessageMatcher.Message(
+                0, Set.of(), List.of(kafka.get(1).proposal().id()), MessageSubject.NONE);
+        Function<SqlSession, ErasedMessageMatcher.Verdict> check =
+                session -> new ErasedMessageMatcher(session).check(message);
+
+        try (Database database = Database.open(clinicSettings())) {
+            String revision = database.read(session -> new ErasureHistoryTable(session).revision());
+            assertThat(revision).isNotEmpty();
+            assertThat(database.read(check)).isEqualTo(ErasedMessageMatcher.Verdict.ERASE);
+        }
+        assertThat(hospital.read(check)).isEqualTo(ErasedMessageMatcher.Verdict.KEEP);
     }
 
     @Test

@@ -4,31 +4,18 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.identity.MessageSubject;
-import health.countersign.fhir.search.Criterion;
-import health.countersign.fhir.search.GlobalIndexKeyBuilder;
-import health.countersign.fhir.value.Identifier;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.CurrentResourceVersion;
-import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.erased.ErasureHistoryTable.ErasedSection;
 import health.countersign.store.proposal.ProposalTable;
-import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Decides whether an erasure covers a message that a gateway has stored. The erased patient's identifiers are no longer
  * known, so the message is compared with the tombstones. An instance is valid for one transaction.
  */
 public record ErasedMessageMatcher(SqlSession session) {
-    private static final String PATIENT = "Patient";
-    private static final int MAX_PATIENTS_PER_BIRTH_DATE = 1_000;
 
     /**
      * A message, or one patient's part of a message.
@@ -48,7 +35,10 @@ public record ErasedMessageMatcher(SqlSession session) {
         ERASE,
 
         /** The message arrived after its patient's whole card was erased, and the patient has not registered again. */
-        UNREGISTERED
+        UNREGISTERED,
+
+        /** The message may be about an erased patient or about another person, such as a twin. A user must decide. */
+        UNCERTAIN
     }
 
     public Verdict check(Message message) {
@@ -62,10 +52,22 @@ public record ErasedMessageMatcher(SqlSession session) {
                     .filter(summary -> !summary.card().isDirectory())
                     .ifPresent(summary -> written.add(summary.card()));
         }
-        List<ErasedSection> erasures = erasedCardsOf(message.subject()).stream()
-                // A message that was delivered to another card belongs to that card, such as that of a new
-                // registration.
-                .filter(card -> written.isEmpty() || written.contains(card))
+        ErasedPatientFinder.Match match = new ErasedPatientFinder(session).find(message.subject());
+        if (!written.isEmpty()) {
+            // A delivery has settled whose message this is. Its card can be that of a new registration.
+            written.removeIf(
+                    card -> !match.certain().contains(card) && !match.possible().contains(card));
+            return check(message, written);
+        }
+        Verdict verdict = check(message, match.certain());
+        return verdict == Verdict.KEEP && check(message, match.possible()) != Verdict.KEEP
+                ? Verdict.UNCERTAIN
+                : verdict;
+    }
+
+    /** Returns the verdict for a message that is about the patient of the given cards. */
+    private Verdict check(Message message, Set<CardId> cards) {
+        List<ErasedSection> erasures = cards.stream()
                 .flatMap(card -> new ErasureHistoryTable(session).of(card).stream())
                 .filter(erased -> erased.isWholeCard() || message.sections().contains(erased.section()))
                 .toList();
@@ -73,67 +75,9 @@ public record ErasedMessageMatcher(SqlSession session) {
             return Verdict.ERASE;
         }
         boolean unregistered = erasures.stream().anyMatch(ErasedSection::isWholeCard)
-                && storedCardsOf(message.subject()).isEmpty();
+                && new ErasedPatientFinder(session)
+                        .storedCardsOf(message.subject())
+                        .isEmpty();
         return unregistered ? Verdict.UNREGISTERED : Verdict.KEEP;
-    }
-
-    /** Returns the subject's cards that have tombstones. A doubtful match is ignored if another card fits. */
-    private Set<CardId> erasedCardsOf(MessageSubject subject) {
-        Optional<ErasedDataFingerprintTable> tombstones = ErasedDataFingerprintTable.open(session);
-        if (tombstones.isEmpty()) {
-            return Set.of();
-        }
-        SubjectFingerprints probes = SubjectFingerprints.of(subject);
-        Set<CardId> cards = new HashSet<>(tombstones.get().cardsWith(probes.conclusive()));
-        Set<CardId> doubtful = new HashSet<>(tombstones.get().cardsWith(probes.byIdentifier()));
-        Set<CardId> namesakes = tombstones.get().cardsWith(probes.byDemographics());
-        if (!namesakes.isEmpty() && !hasUnknownRecordNumber(subject)) {
-            doubtful.addAll(namesakes);
-        }
-        if (!doubtful.isEmpty() && doubtful.containsAll(storedCardsOf(subject))) {
-            cards.addAll(doubtful);
-        }
-        return cards;
-    }
-
-    /** A record number that no Patient has can register a new patient, who may be a namesake of the erased one. */
-    private boolean hasUnknownRecordNumber(MessageSubject subject) {
-        return subject.identifiers().stream()
-                .anyMatch(identifier ->
-                        !identifier.system().isEmpty() && holders(identifier).isEmpty());
-    }
-
-    /** Returns the cards of the stored Patients that have the subject's name, and an identifier or the birth date. */
-    private Set<CardId> storedCardsOf(MessageSubject subject) {
-        ResourceRepository resources = new ResourceRepository(session);
-        List<String> names = SubjectFingerprints.of(subject).patient().names();
-        return Stream.concat(
-                        subject.identifiers().stream().flatMap(identifier -> holders(identifier).stream()),
-                        bornOn(subject.birthDate()))
-                .filter(patient -> names.isEmpty()
-                        || !Collections.disjoint(
-                                names, new NormalizedPatientDemographics(resources.tree(patient)).names()))
-                .map(CurrentResourceVersion::card)
-                .collect(Collectors.toSet());
-    }
-
-    private List<CurrentResourceVersion> holders(Identifier identifier) {
-        String system = identifier.system().isEmpty() ? "" : identifier.system() + "|";
-        return new ResourceRepository(session).findByIdentifier(PATIENT, system + identifier.value());
-    }
-
-    private Stream<CurrentResourceVersion> bornOn(String date) {
-        try {
-            return Criterion.of(PATIENT, "birthdate", LocalDate.parse(date).toString()).stream()
-                    .flatMap(criterion -> new ResourceRepository(session)
-                                    .findInRanges(
-                                            GlobalIndexKeyBuilder.of(PATIENT, criterion)
-                                                    .orElse(List.of()),
-                                            MAX_PATIENTS_PER_BIRTH_DATE)
-                                    .stream()
-                                    .filter(patient -> patient.matches(criterion)));
-        } catch (DateTimeParseException missingOrInvalid) {
-            return Stream.empty();
-        }
     }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.identity.MessageSubject;
+import health.countersign.fhir.identity.PersonName;
+import health.countersign.fhir.identity.PlaceholderDetector;
 import health.countersign.fhir.value.Identifier;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,8 +61,12 @@ record SubjectFingerprints(NormalizedPatientDemographics patient) {
         return fingerprints;
     }
 
-    /** Returns the probes that prove a match: an identifier together with the name. */
-    List<String> conclusive() {
+    /** Returns whether the given name is one that newborn twins share, such as "Baby Girl". */
+    boolean hasPlaceholderName() {
+        return PersonName.of(patient.patient()).stream().anyMatch(PlaceholderDetector::hasPlaceholderGivenName);
+    }
+
+    List<String> byIdentifierAndName() {
         return patient.identifiers().stream()
                 .flatMap(identifier -> patient.names().stream()
                         .flatMap(name -> Stream.of("identifier and name", WITH_NAME)
@@ -68,25 +74,45 @@ record SubjectFingerprints(NormalizedPatientDemographics patient) {
                 .toList();
     }
 
-    /** Returns the probes that can also match a relative, because a family can share an identifier. */
-    List<String> byIdentifier() {
-        List<String> probes = new ArrayList<>();
-        for (Identifier identifier : patient.identifiers()) {
-            if (!identifier.system().isEmpty()) {
-                probes.add(join("identifier", identifier.system(), identifier.value()));
-            } else if (patient.names().isEmpty() && patient.birthDate().isEmpty()) {
-                probes.add(ofValue(identifier.value()));
-            }
-            if (!patient.birthDate().isEmpty()) {
-                probes.add(join("identifier and birth date", identifier.value(), patient.birthDate()));
-                probes.add(join(WITH_BIRTH_DATE, identifier.value(), patient.birthDate()));
-            }
-        }
-        return probes;
+    List<String> byIdentifierAndBirthDate() {
+        return patient.identifiers().stream()
+                .filter(identifier -> !patient.birthDate().isEmpty())
+                .flatMap(identifier -> Stream.of("identifier and birth date", WITH_BIRTH_DATE)
+                        .map(kind -> join(kind, identifier.value(), patient.birthDate())))
+                .toList();
     }
 
-    /** Returns the probes that can also match a namesake. */
-    List<String> byDemographics() {
+    /** Returns the probes for the identifiers that have a system. */
+    List<String> byRecordNumber() {
+        return recordNumbers().map(SubjectFingerprints::ofRecordNumber).toList();
+    }
+
+    /** Returns two probes for each identifier that has a system, because it can also be an account number. */
+    List<List<String>> ofEachRecordNumber() {
+        return recordNumbers()
+                .map(identifier -> List.of(ofRecordNumber(identifier), ofValue(identifier.value())))
+                .toList();
+    }
+
+    private Stream<Identifier> recordNumbers() {
+        return patient.identifiers().stream()
+                .filter(identifier -> !identifier.system().isEmpty());
+    }
+
+    private static String ofRecordNumber(Identifier identifier) {
+        return join("identifier", identifier.system(), identifier.value());
+    }
+
+    /** Returns the probes for a subject of whom only values are known, such as the words of a report line. */
+    List<String> byBareIdentifier() {
+        boolean anonymous = patient.names().isEmpty() && patient.birthDate().isEmpty();
+        return patient.identifiers().stream()
+                .filter(identifier -> anonymous && identifier.system().isEmpty())
+                .map(identifier -> ofValue(identifier.value()))
+                .toList();
+    }
+
+    List<String> byNameAndBirthDate() {
         return patient.names().stream()
                 .map(name -> join("name and birth date", name, patient.birthDate()))
                 .toList();

@@ -7,19 +7,18 @@ import health.countersign.fhir.identity.MessageSubject;
 import health.countersign.gateway.subject.MessagePart;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Asks the organization's service which messages its erasures cover. Use it only on the event loop. */
 public final class ErasureClient {
     private static final int MAX_PARTS = 500;
+    private static final String UNCERTAIN = "uncertain";
 
     /** Limits the size of a request, because one document can have thousands of changes. */
     private static final int MAX_CHANGES = 100;
@@ -34,9 +33,23 @@ public final class ErasureClient {
      * One patient's part of a message or file.
      *
      * @param changes the ids of the changes that the part has written
-     * @param outbound whether the gateway built the part from a card, and still has to send it
      */
-    record Query(MessagePart part, Instant received, List<String> changes, boolean outbound) {}
+    record Query(MessagePart part, Instant received, List<String> changes, Role role) {}
+
+    /** The role of a part, which decides how readily it is erased. */
+    enum Role {
+        /** Data that has not reached its recipient. It is erased only if its patient is certain. */
+        UNDELIVERED,
+
+        /** Data that the gateway built from a card, and still has to send. */
+        OUTBOUND,
+
+        /** Data that has been delivered, or replaced by a correction. Erasing it loses nothing. */
+        FINISHED
+    }
+
+    /** The indexes of the parts that must be erased, and of those about which a user must decide. */
+    record Verdicts(Set<Integer> erased, Set<Integer> uncertain) {}
 
     /**
      * Creates the client.
@@ -69,35 +82,42 @@ public final class ErasureClient {
         return !time.plus(retention).isAfter(clock.instant());
     }
 
-    /** Returns the indexes of the parts that must be erased. */
-    Future<Set<Integer>> findErased(List<Query> queries) {
-        Set<Integer> erased = new HashSet<>();
+    Future<Verdicts> check(List<Query> queries) {
+        Verdicts verdicts = new Verdicts(new HashSet<>(), new HashSet<>());
         List<Integer> starts = IntStream.iterate(0, start -> start < queries.size(), start -> start + MAX_PARTS)
                 .boxed()
                 .toList();
         return SequentialFutures.each(starts, start -> {
                     List<Query> chunk = queries.subList(start, Math.min(queries.size(), start + MAX_PARTS));
-                    return post(chunk)
-                            .map(body -> erased.addAll(IntStream.range(0, chunk.size())
-                                    .filter(index -> mustErase(
-                                            chunk.get(index),
-                                            body.path("verdicts").path(index).asText()))
-                                    .mapToObj(index -> start + index)
-                                    .toList()));
+                    return post(chunk).map(body -> {
+                        for (int index = 0; index < chunk.size(); index++) {
+                            String verdict = body.path("verdicts").path(index).asText();
+                            if (mustErase(chunk.get(index), verdict)) {
+                                verdicts.erased().add(start + index);
+                            } else if (verdict.equals(UNCERTAIN)) {
+                                verdicts.uncertain().add(start + index);
+                            }
+                        }
+                        return body;
+                    });
                 })
-                .map(erased);
+                .map(verdicts);
     }
 
     private boolean mustErase(Query query, String verdict) {
-        return verdict.equals("erase")
-                || (verdict.equals("unregistered") && (query.outbound() || hasExpired(query.received())));
+        return switch (verdict) {
+            case "erase" -> true;
+            case "unregistered" -> query.role() == Role.OUTBOUND || hasExpired(query.received());
+            case UNCERTAIN -> query.role() == Role.FINISHED;
+            default -> false;
+        };
     }
 
     private Future<ObjectNode> post(List<Query> queries) {
         ObjectNode request = FhirServer.JSON.createObjectNode();
         ArrayNode messages = request.putArray("messages");
         queries.forEach(query -> describe(query, messages.addObject()));
-        return service.post("/v1/message-erasures", "application/json", Buffer.buffer(request.toString()), Map.of())
+        return service.postInBackground("/v1/message-erasures", request)
                 .andThen(done -> reachable = done.succeeded())
                 .map(reply -> {
                     supported = reply.status() != 404 && reply.status() != 405;

@@ -7,6 +7,7 @@ import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageState;
 import health.countersign.gateway.subject.MessagePart;
 import health.countersign.platform.SequentialFutures;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -30,6 +31,8 @@ import org.slf4j.LoggerFactory;
 public final class ErasureScheduler {
     private static final String PROGRESS = "erasures applied";
     private static final long POLL_MILLIS = 2_000;
+    private static final long MAX_POLL_MILLIS = 30_000;
+    private static final long MAX_DELIVERY_DELAY_MILLIS = 10_000;
     private static final int PAGE_SIZE = 100;
     private static final int MIN_NUMBER_LENGTH = 4;
     private static final Duration MAX_LAG = Duration.ofMinutes(1);
@@ -53,7 +56,8 @@ public final class ErasureScheduler {
     private String lastRevision = "";
     private Instant nextExpiry = Instant.MIN;
     private volatile Instant caughtUp;
-    private boolean failing;
+    private long pauseMillis = POLL_MILLIS;
+    private String lastWarning = "";
     private boolean stopped;
 
     /** The journal position up to which the erasures of a revision have been applied. */
@@ -85,10 +89,12 @@ public final class ErasureScheduler {
     }
 
     /**
-     * Starts polling. The future succeeds once the undelivered messages have been checked, or the first attempt has
-     * failed. Deliveries should wait for it, so that a message that was erased during an outage is not delivered.
+     * Starts polling. The future succeeds once the undelivered messages have been checked or the first attempt has
+     * failed, but after ten seconds at the latest. Deliveries should wait for it, so that a message that was erased
+     * during an outage is not delivered.
      */
     public Future<Void> start() {
+        vertx.setTimer(MAX_DELIVERY_DELAY_MILLIS, timer -> allowDeliveries());
         poll();
         return undeliveredChecked.future();
     }
@@ -98,7 +104,10 @@ public final class ErasureScheduler {
         return Future.succeededFuture();
     }
 
-    /** Health check that fails if the gateway has not been up to date with the erasures during the last minute. */
+    /**
+     * Health check that fails if the gateway has not been up to date with the erasures during the last minute. A
+     * service of release 0.4.0 reports no erasures. That is normal during an upgrade, so it is not a failure.
+     */
     public Future<Void> available() {
         return caughtUp.plus(MAX_LAG).isAfter(clock.instant())
                 ? Future.succeededFuture()
@@ -140,19 +149,27 @@ public final class ErasureScheduler {
                 return;
             }
             allowDeliveries();
-            boolean succeeded = done.succeeded() && client.isSupported();
-            if (succeeded) {
+            if (done.succeeded()) {
                 caughtUp = begun;
-            } else if (!failing) {
-                LOG.atWarn()
-                        .addKeyValue(
-                                "failure",
-                                done.failed() ? done.cause().getClass().getName() : "service too old")
-                        .log("failed to apply the organization's erasures to the gateway's messages; retrying");
             }
-            failing = !succeeded;
-            vertx.setTimer(POLL_MILLIS, timer -> poll());
+            logChange(done);
+            // Back off if the service responds with errors, because each attempt adds to its load and its log.
+            boolean backOff = done.failed() && client.isReachable();
+            pauseMillis = backOff ? Math.min(MAX_POLL_MILLIS, 2 * pauseMillis) : POLL_MILLIS;
+            vertx.setTimer(pauseMillis, timer -> poll());
         });
+    }
+
+    /** Logs a problem once, and not again until it has ended or changed. */
+    private void logChange(AsyncResult<Void> poll) {
+        String tooOld = client.isSupported() ? "" : "the organization's service has not been upgraded";
+        String warning = poll.failed() ? poll.cause().getClass().getName() : tooOld;
+        if (!warning.isEmpty() && !warning.equals(lastWarning)) {
+            LOG.atWarn()
+                    .addKeyValue("failure", warning)
+                    .log("failed to apply the organization's erasures to the gateway's messages; retrying");
+        }
+        lastWarning = warning;
     }
 
     private void allowDeliveries() {
@@ -177,11 +194,14 @@ public final class ErasureScheduler {
     }
 
     private Future<Void> applyToUndelivered(String revision) {
+        if (revision.isEmpty()) {
+            return Future.succeededFuture();
+        }
         AtomicLong after = new AtomicLong();
         return SequentialFutures.repeat(() -> journal.list(UNDELIVERED, false, after.get(), PAGE_SIZE)
                 .compose(page -> {
                     page.forEach(message -> after.set(message.position()));
-                    return messages.apply(revision.isEmpty() ? List.of() : page)
+                    return messages.apply(page)
                             .compose(applied -> SequentialFutures.each(page, messages::expire))
                             .map(expired -> page.size() == PAGE_SIZE && !stopped);
                 }));

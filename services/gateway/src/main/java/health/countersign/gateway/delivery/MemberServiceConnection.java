@@ -212,18 +212,23 @@ public final class MemberServiceConnection {
         });
     }
 
+    /** Posts JSON for background work. Unlike other requests, a failure neither slows down nor pauses deliveries. */
+    Future<Reply> postInBackground(String path, ObjectNode body) {
+        return sendWithToken(token -> client.post(
+                address + path,
+                Map.of("authorization", "Bearer " + token, "content-type", "application/json"),
+                Buffer.buffer(body.toString())));
+    }
+
     private Future<Reply> send(Function<String, Future<BoundedHttpClient.Reply>> request) {
-        return tokens.tokenFor(self)
-                .recover(
-                        failure -> unavailable("The gateway failed to obtain an access token: " + failure.getMessage()))
-                .compose(token -> request.apply(token).recover(this::handleMissingResponse))
-                .compose(reply -> {
-                    if (reply.status() == 401) {
-                        tokens.invalidate(self);
-                        return unavailable("The organization's service rejected the gateway's access token.");
+        return sendWithToken(token -> request.apply(token).andThen(done -> {
+                    if (done.cause() instanceof TimeoutException) {
+                        throttle.recordOverload(Duration.ZERO);
                     }
-                    return vertx.executeBlocking(() -> Reply.of(reply), false);
-                })
+                }))
+                .compose(reply -> reply.status() == 401
+                        ? unavailable("The organization's service rejected the gateway's access token.")
+                        : Future.succeededFuture(reply))
                 .andThen(done -> {
                     reachable = done.succeeded();
                     if (done.succeeded() && done.result().showsOverload()) {
@@ -232,11 +237,19 @@ public final class MemberServiceConnection {
                 });
     }
 
-    private <T> Future<T> handleMissingResponse(Throwable failure) {
-        if (failure instanceof TimeoutException) {
-            throttle.recordOverload(Duration.ZERO);
-        }
-        return unavailable("The organization's service is unavailable: " + failure.getMessage());
+    private Future<Reply> sendWithToken(Function<String, Future<BoundedHttpClient.Reply>> request) {
+        return tokens.tokenFor(self)
+                .recover(
+                        failure -> unavailable("The gateway failed to obtain an access token: " + failure.getMessage()))
+                .compose(token -> request.apply(token)
+                        .recover(failure ->
+                                unavailable("The organization's service is unavailable: " + failure.getMessage())))
+                .compose(reply -> {
+                    if (reply.status() == 401) {
+                        tokens.invalidate(self);
+                    }
+                    return vertx.executeBlocking(() -> Reply.of(reply), false);
+                });
     }
 
     private static <T> Future<T> unavailable(String reason) {

@@ -2,6 +2,7 @@ package health.countersign.gateway.delivery;
 
 import health.countersign.fhir.value.Identifier;
 import health.countersign.gateway.delivery.ErasureClient.Query;
+import health.countersign.gateway.delivery.ErasureClient.Role;
 import health.countersign.gateway.subject.MessagePart;
 import health.countersign.gateway.subject.SplitMessage;
 import health.countersign.platform.SequentialFutures;
@@ -81,11 +82,11 @@ record OutputFolderEraser(Vertx vertx, ErasureClient client, Path directory) {
 
     private Future<Void> check(Path file, Snapshot snapshot, Set<String> erasedNumbers) {
         List<MessagePart> parts = snapshot.content().parts();
-        return client.findErased(parts.stream()
-                        .map(part -> new Query(part, snapshot.modified().toInstant(), List.of(), false))
+        return client.check(parts.stream()
+                        .map(part -> new Query(part, snapshot.modified().toInstant(), List.of(), Role.UNDELIVERED))
                         .toList())
-                .map(erased -> IntStream.range(0, parts.size())
-                        .filter(index -> erased.contains(index) || mentions(parts.get(index), erasedNumbers))
+                .map(verdicts -> IntStream.range(0, parts.size())
+                        .filter(index -> verdicts.erased().contains(index) || mentions(parts.get(index), erasedNumbers))
                         .boxed()
                         .collect(Collectors.toSet()))
                 .compose(erased -> erased.isEmpty()

@@ -3,10 +3,12 @@ package health.countersign.gateway.delivery;
 import health.countersign.fhir.identity.MessageSubject;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.gateway.delivery.ErasureClient.Query;
+import health.countersign.gateway.delivery.ErasureClient.Role;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageRemainder;
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.SensitiveMessageDetails;
 import health.countersign.gateway.subject.MessagePart;
 import health.countersign.gateway.subject.SplitMessage;
@@ -26,6 +28,9 @@ import java.util.stream.Stream;
 final class StoredMessageEraser {
     private static final Set<String> REFUSED_AS_ERASED = Set.of("patient-erased", "entry-erased");
     private static final MessagePart NO_PART = new MessagePart(MessageSubject.NONE, Set.of(), true);
+    private static final MessageWarning UNCERTAIN = MessageWarning.attention(
+            "erasure-uncertain: This message may be about a patient whose data was erased, or about another person,"
+                    + " such as a twin. If it is about the erased patient, discard it.");
 
     private final MessageReceiver receiver;
     private final ErasureClient client;
@@ -55,23 +60,50 @@ final class StoredMessageEraser {
                             loaded.ifPresent(versions -> queries.addAll(queries(message, versions)));
                             return owners.addAll(Collections.nCopies(queries.size() - owners.size(), message));
                         }))
-                .compose(loaded -> client.findErased(queries))
-                .map(erased -> erased.stream().map(owners::get).distinct().toList())
+                .compose(loaded -> client.check(queries))
+                .map(verdicts -> Stream.concat(
+                                verdicts.erased().stream().map(owners::get),
+                                verdicts.uncertain().stream().map(owners::get).filter(owner -> !isUncertain(owner)))
+                        .distinct()
+                        .toList())
                 .compose(concerned ->
                         SequentialFutures.each(concerned, message -> receiver.exclusively(message, this::checkAgain)));
     }
 
-    /** Erases a message if the service refused it as erased data, and nobody has acted during the retention period. */
+    /**
+     * Erases a message if the service refused it as erased data, and nobody has acted during the retention period. A
+     * message stays if it has, or may have, another patient's data.
+     */
     Future<Void> expire(JournalEntry message) {
-        return isExpiredRefusal(message)
-                ? receiver.exclusively(
-                        message, current -> isExpiredRefusal(current) ? eraseWhole(current) : Future.succeededFuture())
-                : Future.succeededFuture();
+        if (!isExpiredRefusal(message)) {
+            return Future.succeededFuture();
+        }
+        return receiver.exclusively(
+                message,
+                current -> load(current)
+                        .compose(loaded -> isExpiredRefusal(current)
+                                        && loaded.filter(versions -> countPatients(versions) <= 1)
+                                                .isPresent()
+                                ? eraseWhole(current)
+                                : Future.succeededFuture()));
+    }
+
+    private static long countPatients(Versions versions) {
+        return versions.current().parts().stream()
+                .filter(part -> !part.isMention())
+                .count();
+    }
+
+    private static boolean isUncertain(JournalEntry message) {
+        return message.details()
+                .filter(details -> details.warnings().contains(UNCERTAIN.text()))
+                .isPresent();
     }
 
     private boolean isExpiredRefusal(JournalEntry message) {
         return message.state() == MessageState.REFUSED
                 && client.hasExpired(message.changed())
+                && !isUncertain(message)
                 && message.details()
                         .filter(details -> !Collections.disjoint(details.codes(), REFUSED_AS_ERASED))
                         .isPresent();
@@ -80,8 +112,11 @@ final class StoredMessageEraser {
     /** Repeats the check with exclusive access, because the message may have been delivered or corrected since. */
     private Future<Void> checkAgain(JournalEntry message) {
         return load(message)
-                .compose(loaded -> loaded.map(versions -> client.findErased(queries(message, versions))
-                                .compose(erased -> erase(message, versions, erased)))
+                .compose(loaded -> loaded.map(versions -> client.check(queries(message, versions))
+                                .compose(verdicts -> erase(message, versions, verdicts.erased())
+                                        .compose(erased -> verdicts.uncertain().isEmpty()
+                                                ? Future.<Void>succeededFuture()
+                                                : receiver.journal().addWarning(message, UNCERTAIN))))
                         .orElseGet(Future::succeededFuture));
     }
 
@@ -108,7 +143,8 @@ final class StoredMessageEraser {
     private List<Query> queries(JournalEntry message, Versions versions) {
         SensitiveMessageDetails details = message.details().orElseThrow();
         Optional<MessageFormatHandler> format = receiver.format(message.format());
-        boolean outbound = format.filter(MessageFormatHandler::isOutbound).isPresent();
+        Role inbound = message.state() == MessageState.DELIVERED ? Role.FINISHED : Role.UNDELIVERED;
+        Role role = format.filter(MessageFormatHandler::isOutbound).isPresent() ? Role.OUTBOUND : inbound;
         List<Identifier> mapped = format
                 .map(handler -> handler.patientIdentifiers(details.numbers(), details.patients()))
                 .orElse(details.patients())
@@ -116,7 +152,7 @@ final class StoredMessageEraser {
                 .map(Identifier::ofSearch)
                 .toList();
         List<MessagePart> parts = versions.current().parts();
-        boolean onePatient = parts.stream().filter(part -> !part.isMention()).count() == 1;
+        boolean onePatient = countPatients(versions) == 1;
         List<Query> queries = new ArrayList<>();
         for (MessagePart part : parts) {
             boolean isOnly = onePatient && !part.isMention();
@@ -124,10 +160,11 @@ final class StoredMessageEraser {
                     withSystems(part, mapped, isOnly),
                     message.received(),
                     isOnly ? details.changes() : List.of(),
-                    outbound));
+                    role));
         }
-        queries.add(new Query(NO_PART, message.received(), details.changes(), outbound));
-        versions.ofOriginal().forEach(part -> queries.add(new Query(part, message.received(), List.of(), outbound)));
+        queries.add(new Query(NO_PART, message.received(), details.changes(), role));
+        versions.ofOriginal()
+                .forEach(part -> queries.add(new Query(part, message.received(), List.of(), Role.FINISHED)));
         return queries;
     }
 

@@ -357,6 +357,17 @@ public final class Journal {
         return erase(() -> messages.where("id = ?", message.id()), notice).mapEmpty();
     }
 
+    /** Adds a warning to a message that has not been erased. If the message is delivered later, it awaits a review. */
+    public Future<Void> addWarning(JournalEntry message, MessageWarning warning) {
+        return write(() -> {
+            messages.find(message.id()).flatMap(JournalEntry::details).ifPresent(details -> {
+                messages.saveDetails(message, details.withWarnings(List.of(warning)));
+                messages.setUnreviewed(message, true);
+            });
+            return null;
+        });
+    }
+
     /** Erases some parts of a message immediately. The caller must have exclusive access to the message. */
     public Future<Void> eraseParts(JournalEntry message, MessageRemainder remainder) {
         return run(() -> {

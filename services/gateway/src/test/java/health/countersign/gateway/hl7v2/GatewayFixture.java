@@ -59,6 +59,7 @@ final class GatewayFixture {
     private final LocalTokenIssuer issuer;
     private GatewayVerticle gateway;
     private SimpleMeterRegistry metrics;
+    private HealthCheckRegistry health;
     private String privacy = "legacy";
 
     GatewayFixture(Path directory) throws IOException {
@@ -97,15 +98,22 @@ final class GatewayFixture {
                 "mllp", Map.of("care", care, "bills", Map.of("port", 0, "role", "billing"))));
         settings.putAll(overrides);
         metrics = new SimpleMeterRegistry();
+        health = new HealthCheckRegistry(metrics);
         gateway = new GatewayVerticle(
                 Settings.read(GatewaySettings.class, directory, settings, Map.of()),
-                new VerticleDependencies(clock, metrics, new HealthCheckRegistry(metrics)));
+                new VerticleDependencies(clock, metrics, health));
         vertx.deployVerticle(gateway).await();
     }
 
     /** Returns the metrics of the gateway that was started last. */
     SimpleMeterRegistry metrics() {
         return metrics;
+    }
+
+    /** Runs the health checks, and returns whether one of them succeeded. */
+    boolean isUp(String check) {
+        health.outages().await();
+        return metrics.get("countersign.available").tag("part", check).gauge().value() == 1;
     }
 
     /** Moves the gateway's clock forward. */

@@ -8,6 +8,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.journal.JournalBackup;
+import health.countersign.gateway.journal.JournalSettings;
+import health.countersign.platform.settings.Settings;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +21,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the gateway applies the erasures that its organization's service reports. */
 class MessageErasureTest {
@@ -169,6 +176,95 @@ class MessageErasureTest {
                                         .body())
                                 .path("messages"))
                         .hasSize(2));
+    }
+
+    @Test
+    void refusalsThatMayHoldAnotherPatientsDataDoNotExpire() throws IOException {
+        verdicts.put("P1", "uncertain");
+        String twin = message("ADT^A31", "P1");
+        String both = message(
+                "ORU^R01",
+                "P2",
+                "OBR|1||A|Panel",
+                "OBX|1|ST|K||erased||||||F",
+                "PID|2||P3^^^HOSPA&2.999.1&ISO^MR||Roe^Cy||19700101|M",
+                "OBR|1||B|Panel",
+                "OBX|1|ST|K||new||||||F");
+        String last = message("ADT^A31", "P4");
+        fixture.service.refusalCode.set(bundle -> "patient-erased");
+        for (String message : List.of(twin, both, last)) {
+            fixture.send(message);
+            fixture.await(message, "refused");
+        }
+        String lastId = idOf(last);
+
+        fixture.stop();
+        fixture.start(Map.of("journal", Map.of("directory", "journal", "key", GatewayFixture.KEY, "keep", "1ms")));
+
+        GatewayFixture.await()
+                .atMost(GatewayFixture.TIMEOUT)
+                .until(() -> content(lastId).statusCode() == 410);
+        assertThat(fixture.report(twin).toString()).contains("erasure-uncertain");
+        assertThat(content(idOf(twin)).body()).isEqualTo(twin);
+        assertThat(content(idOf(both)).body()).isEqualTo(both);
+    }
+
+    @Test
+    void restoredJournalIsErasedAgain() throws IOException {
+        String waiting = message("DFT^P03", "P1", "FT1|1|||20260101||CG|99213");
+        fixture.send("bills", waiting.getBytes(StandardCharsets.UTF_8));
+        String id = fixture.await(waiting, "waiting").path("id").asText();
+        ByteArrayOutputStream backup = new ByteArrayOutputStream();
+        JournalSettings journal = Settings.read(
+                JournalSettings.class, directory, Map.of("directory", "journal", "key", GatewayFixture.KEY), Map.of());
+        JournalBackup.write(journal, backup);
+        verdicts.put("P1", "erase");
+        assertThat(content(id).statusCode()).isEqualTo(410);
+
+        fixture.stop();
+        Files.write(JournalBackup.file(journal), backup.toByteArray());
+        fixture.start(Map.of());
+        // Deliveries start after the check, and reading the other message does not touch the restored one.
+        fixture.deliver(message("ADT^A31", "P2"));
+
+        fixture.service.unavailable.set(true);
+        assertThat(content(id).statusCode()).isEqualTo(410);
+    }
+
+    @Test
+    void serviceOfAnEarlierReleaseIsNotAnOutage() throws IOException {
+        restartWithErasureStatus(404);
+        fixture.deliver(message("ADT^A31", "P1"));
+
+        fixture.advanceClock(Duration.ofMinutes(11));
+
+        GatewayFixture.await().atMost(GatewayFixture.TIMEOUT).until(() -> fixture.isUp("erasures"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {403, 503})
+    void failingErasureRouteIsReportedButDoesNotPauseDeliveries(int status) throws IOException {
+        restartWithErasureStatus(status);
+
+        fixture.deliver(message("ADT^A31", "P1"));
+
+        fixture.advanceClock(Duration.ofMinutes(2));
+        assertThat(fixture.isUp("erasures")).isFalse();
+    }
+
+    private void restartWithErasureStatus(int status) {
+        fixture.stop();
+        fixture.service.interceptor.set(context -> {
+            if (context.request().path().equals("/v1/message-erasures")) {
+                context.response()
+                        .setStatusCode(status)
+                        .putHeader("retry-after", "300")
+                        .end();
+            } else {
+                context.next();
+            }
+        });
+        fixture.start(Map.of());
     }
 
     private String check(String request) {
