@@ -38,6 +38,9 @@ final class PatientHomeFinder {
      * @param cards the cards of the patients whose entries use it
      */
     boolean isHome(BundleCardResolver.Item item, Set<CardId> cards) {
+        if (HomeAddressDetector.isCareFacility(item.sent().tree())) {
+            return false;
+        }
         List<String> keys = HomeAddressDetector.addressKeys(item.sent().tree()).toList();
         if (!keys.isEmpty()) {
             cards.stream().filter(loadedCards::add).forEach(this::addAddresses);

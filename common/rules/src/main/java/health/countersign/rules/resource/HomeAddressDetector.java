@@ -25,8 +25,15 @@ public final class HomeAddressDetector {
     /** HL7's code for a patient's residence, and SNOMED CT's code for a home. */
     private static final Set<String> HOME_TYPES = Set.of("PTRES", "264362003");
 
+    private static final Set<String> HOME_PLACES_OF_SERVICE = Set.of("12");
+
+    /** HL7's codes for nursing facilities, and SNOMED CT's codes for a nursing home and a hospice. */
+    private static final Set<String> FACILITY_TYPES = Set.of("NCCF", "SNF", "42665001", "284546000");
+
+    /** Assisted living, skilled nursing, nursing, custodial care and hospice facilities. */
+    private static final Set<String> FACILITY_PLACES_OF_SERVICE = Set.of("13", "31", "32", "33", "34");
+
     private static final String HOUSE = "ho";
-    private static final String HOME_PLACE_OF_SERVICE = "12";
     private static final int ZIP_LENGTH = 5;
 
     private HomeAddressDetector() {}
@@ -35,12 +42,16 @@ public final class HomeAddressDetector {
     public static boolean isHome(JsonNode resource) {
         return resource.path("resourceType").asText().equals(LOCATION)
                 && !isClassOfPlaces(resource)
-                && (hasHomeAddress(resource)
-                        || isHouse(resource)
+                && (((hasHomeAddress(resource) || isHouse(resource)) && !isCareFacility(resource))
                         || hasHomeType(resource)
                         || Stream.concat(NAME.all(resource), TYPE_TEXT.all(resource))
                                 .anyMatch(text ->
                                         HOME_NAME.matcher(normalize(text)).matches()));
+    }
+
+    /** Returns whether a resource is a nursing home, a hospice or a similar provider at which patients live. */
+    public static boolean isCareFacility(JsonNode resource) {
+        return TYPE.all(resource).anyMatch(coding -> hasCode(coding, FACILITY_TYPES, FACILITY_PLACES_OF_SERVICE));
     }
 
     /** Returns whether a Location stands for any place of a kind, such as "the patient's home", and locates none. */
@@ -51,7 +62,7 @@ public final class HomeAddressDetector {
 
     /** Returns whether one of a resource's types is a code for a home. */
     public static boolean hasHomeType(JsonNode resource) {
-        return TYPE.all(resource).anyMatch(HomeAddressDetector::isHomeType);
+        return TYPE.all(resource).anyMatch(coding -> hasCode(coding, HOME_TYPES, HOME_PLACES_OF_SERVICE));
     }
 
     /** Returns whether one of a resource's addresses has the use {@code home}. */
@@ -88,11 +99,11 @@ public final class HomeAddressDetector {
         return PHYSICAL_TYPE.all(place).map(JsonNode::asText).anyMatch(HOUSE::equals);
     }
 
-    private static boolean isHomeType(JsonNode coding) {
+    private static boolean hasCode(JsonNode coding, Set<String> types, Set<String> placesOfService) {
         String code = coding.path("code").asText();
         String system = normalize(coding.path("system"));
-        return HOME_TYPES.contains(code)
-                || (code.equals(HOME_PLACE_OF_SERVICE)
+        return types.contains(code)
+                || (placesOfService.contains(code)
                         && (system.contains("placeofservice") || system.contains("serviceplace")));
     }
 

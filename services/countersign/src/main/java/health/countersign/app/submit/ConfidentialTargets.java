@@ -1,6 +1,7 @@
 package health.countersign.app.submit;
 
-import health.countersign.app.records.SourceEntry;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.HomeAddressDetector;
@@ -13,12 +14,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Keeps a resource in one Bundle with the entries that use it, if it is a home or if only labeled entries use it. In a
  * Bundle of its own, the server would take it for ordinary data and share it.
  */
 final class ConfidentialTargets {
+
+    private static final Set<String> PERSON_TYPES = Set.of("Patient", "RelatedPerson");
 
     private final Map<SourceResourceHistory, ResourceWithAuthor> targets = new LinkedHashMap<>();
 
@@ -29,14 +33,21 @@ final class ConfidentialTargets {
                 .filter(ConfidentialTargets::hasNoPatient)
                 .forEach(target ->
                         users.computeIfAbsent(target, key -> new ArrayList<>()).add(user)));
+        Set<String> addresses = entries.stream()
+                .filter(each -> PERSON_TYPES.contains(each.entry().type()))
+                .flatMap(person -> HomeAddressDetector.addressKeys(parse(person)))
+                .collect(Collectors.toSet());
         // A resource precedes its users, so the reverse order finds the Substance of a confidential Medication too.
         List<ResourceWithAuthor> usersFirst = new ArrayList<>(entries);
         Collections.reverse(usersFirst);
         for (ResourceWithAuthor each : usersFirst) {
             List<ResourceWithAuthor> own = users.getOrDefault(each.item(), List.of());
-            if (!own.isEmpty()
-                    && (isHome(each.entry()) || own.stream().allMatch(this::isConfidential))
-                    && own.stream().allMatch(user -> fitInOneBundle(each, user))) {
+            if (own.isEmpty()) {
+                continue;
+            }
+            // A home needs only its first user. Later users, such as another organization's claim, refer to the card.
+            if ((fitInOneBundle(each, own.get(0)) && mayBeHome(each, own, addresses))
+                    || own.stream().allMatch(user -> isConfidential(user) && fitInOneBundle(each, user))) {
                 targets.put(each.item(), each);
             }
         }
@@ -90,15 +101,25 @@ final class ConfidentialTargets {
 
     private boolean isConfidential(ResourceWithAuthor user) {
         return targets.containsKey(user.item())
-                || FhirJsonCodec.tryRead(user.entry().body().array())
-                        .flatMap(ConfidentialityCodes::ofResource)
-                        .isPresent();
+                || ConfidentialityCodes.ofResource(parse(user)).isPresent();
     }
 
-    private static boolean isHome(SourceEntry entry) {
-        return entry.type().equals("Location")
-                && FhirJsonCodec.tryRead(entry.body().array())
-                        .filter(HomeAddressDetector::isHome)
-                        .isPresent();
+    /** Returns whether the server may recognize a home, if it gets the resource together with its users. */
+    private static boolean mayBeHome(ResourceWithAuthor place, List<ResourceWithAuthor> users, Set<String> addresses) {
+        if (!place.entry().type().equals("Location")) {
+            return false;
+        }
+        JsonNode location = parse(place);
+        return HomeAddressDetector.isHome(location)
+                || HomeAddressDetector.addressKeys(location).anyMatch(addresses::contains)
+                || users.stream()
+                        .filter(user -> user.entry().type().equals("Encounter"))
+                        .flatMap(visit ->
+                                HomeAddressDetector.homesVisited(parse(visit)).map(visit.item().targets::get))
+                        .anyMatch(place.item()::equals);
+    }
+
+    private static JsonNode parse(ResourceWithAuthor resource) {
+        return FhirJsonCodec.tryRead(resource.entry().body().array()).orElse(MissingNode.getInstance());
     }
 }

@@ -46,6 +46,37 @@ class ConfidentialTargetsTest {
         assertThat(targets.missing(visit, new BatchBundle(10))).containsExactly(doctor);
     }
 
+    @Test
+    void placeWaitsForItsUserIfOnlyAnotherResourceShowsThatItIsAHome() {
+        String address = "\"address\":[{\"line\":[\"9 Birch Lane\"],\"city\":\"Duluth\"}]";
+        ResourceWithAuthor visited = resource("Location", SHARED);
+        ResourceWithAuthor inhabited = resource("Location", address);
+        ResourceWithAuthor office = resource("Location", SHARED);
+        String homeVisit = "\"class\":{\"code\":\"HH\"},\"location\":[{\"location\":{\"reference\":\"Location/1\"}}]";
+
+        ConfidentialTargets targets = new ConfidentialTargets(List.of(
+                visited,
+                inhabited,
+                office,
+                resource("Patient", address),
+                resource("Encounter", homeVisit, visited),
+                resource("Encounter", SHARED, inhabited),
+                resource("Encounter", SHARED, office)));
+
+        assertThat(targets.all()).containsExactlyInAnyOrder(visited, inhabited);
+    }
+
+    @Test
+    void homeWaitsForItsVisitAlthoughAnotherOrganizationBillsForIt() {
+        ResourceWithAuthor home = resource("Location", "\"name\":\"Home\"");
+        ResourceWithAuthor visit = resource("Encounter", SHARED, home);
+        ResourceWithAuthor claim = resource("Claim", SHARED, home);
+        ResourceWithAuthor billed = new ResourceWithAuthor(claim.item(), claim.entry(), new OrganizationId("billing"));
+
+        assertThat(new ConfidentialTargets(List.of(home, visit, billed)).missing(visit, new BatchBundle(10)))
+                .containsExactly(home);
+    }
+
     private static ResourceWithAuthor resource(String type, String fields, ResourceWithAuthor... targets) {
         String json = "{\"resourceType\":\"" + type + "\"," + fields + "}";
         Bytes body = Bytes.of(json.getBytes(StandardCharsets.UTF_8));
