@@ -12,9 +12,11 @@ import health.countersign.fhirapi.plan.BundlePlan;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.access.AuthoredEntry;
+import health.countersign.member.label.LabelEffect;
 import health.countersign.member.label.LabelNotice;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.Content;
+import health.countersign.store.entry.FhirIdAndSearchIndex;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -264,6 +267,63 @@ class LabelSpreadTest {
         ObjectNode home = resource("Location", "l", PLACE_ID + "'type':[{'coding':[{'code':'PTRES'}]}]");
 
         assertThat(server.send(A, entries(home))).singleElement().asString().startsWith("422 patient-unknown");
+    }
+
+    @Test
+    void nursingHomeGoesToTheDirectoryAlthoughThePatientLivesThere() {
+        String fields = "'type':[{'coding':[{'code':'NCCF'}]}],'physicalType':{'coding':[{'code':'ho'}]}";
+        send(resource("Location", "alone", fields));
+        send(
+                resource("Location", "l", PLACE_ID + fields + ",'address':{'line':['21 Alder Court'],'city':'Duluth'}"),
+                visitAtPlace());
+
+        assertThat(server.card(A, "Location", "alone").isDirectory()).isTrue();
+        assertThat(server.card(A, "Location", "l").isDirectory()).isTrue();
+    }
+
+    @Test
+    void entryThatArrivesLabeledReportsItsSharedCopies() {
+        String diagnosis = SUBJECT + ",'code':{'text':'Bulimia'}";
+        send(resource("Condition", "old", diagnosis), resource("Condition", "c", SUBJECT + ",'code':{'text':'Gout'}"));
+
+        LabelNotice notice =
+                send(labeled("R", resource("Condition", "new", diagnosis))).get("label-incomplete");
+
+        assertThat(notice.resources()).containsExactly("Condition/old");
+    }
+
+    @Test
+    void eachDuplicateIsLabeledForOnlyOneOfManyEqualEntries() {
+        List<ObjectNode> equal = IntStream.range(0, 40)
+                .mapToObj(index -> resource("Condition", "c" + index, SUBJECT + ",'code':{'text':'Bulimia'}"))
+                .toList();
+        send(equal.toArray(ObjectNode[]::new));
+
+        BundlePlan plan = server.plan(
+                server.sender(A),
+                entries(equal.stream().limit(20).map(each -> labeled("R", each)).toArray(ObjectNode[]::new)));
+
+        assertThat(plan.labelEffects().values())
+                .flatMap(LabelEffect::companions)
+                .hasSize(20);
+    }
+
+    @Test
+    void updateOfAnotherOrganizationsEntryDoesNotFailBecauseOfALabel() {
+        CardId card = server.card(A, "Patient", "p1");
+        assertThat(server.write(
+                        B,
+                        InMemoryConsortium.change(
+                                card, InMemoryConsortium.entry("Specimen", "theirs", "\"status\":\"available\""))))
+                .isEqualTo("written");
+        String id = FhirIdAndSearchIndex.globalId(card, "Specimen", "theirs");
+        ObjectNode specimen = read("Specimen", id).put("status", "unavailable");
+
+        Map<String, LabelNotice> notices =
+                send(specimen, labeled("R", result("o", ",'specimen':{'reference':'Specimen/" + id + "'}")));
+
+        assertThat(notices.get("label-incomplete").resources()).containsExactly("Specimen/" + id);
+        assertThat(server.stored(B, "/status")).contains("Specimen unavailable v2");
     }
 
     @Test

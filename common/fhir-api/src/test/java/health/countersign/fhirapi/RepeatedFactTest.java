@@ -164,6 +164,18 @@ class RepeatedFactTest {
     }
 
     @Test
+    void inheritedLabelDoesNotMakeTheEntrysOwnFactConfidential() {
+        ObjectNode asthma = entry("Condition", ASTHMA);
+        send(A, asthma, entry("Condition", ASTHMA), labeled("R", entry("Condition", "'code':" + HIV)));
+        asthma.putArray("note").addObject().put("text", "Worse since the HIV infection");
+
+        send(A, asthma);
+
+        assertThat(server.stored(B, "/code/text")).containsExactly("Condition Asthma v1", "Patient v1");
+        assertThat(levels(entry("Condition", ASTHMA))).containsExactly("");
+    }
+
+    @Test
     void restrictedDocumentDoesNotHideTheOtherCopiesOfASharedAllergy() {
         ObjectNode listed = allergy("Latex");
         ObjectNode letter = labeled("R", note("text/plain", "Discharge letter".getBytes(UTF_8)));

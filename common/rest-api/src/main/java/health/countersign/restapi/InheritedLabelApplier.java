@@ -1,59 +1,38 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.Confidentiality;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
-import health.countersign.member.api.ApiScopes;
 import health.countersign.member.attachment.AttachmentFileService;
+import health.countersign.member.identity.LocalMember;
 import health.countersign.member.repeat.AttachmentTexts;
 import health.countersign.member.repeat.LabelInheritance;
 import health.countersign.member.repeat.ProposedEntry;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.http.ApiResponse;
 import health.countersign.rules.resource.SecurityLabels;
+import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/**
- * Restricts a {@code /v1} change if one of its entries repeats a restricted fact. All entries of a change have the same
- * readers, so all of them get the label.
- */
-record InheritedLabelApplier(StoreExecutor store, AttachmentFileService files, Caller caller) {
+/** Labels the entries of a {@code /v1} change that repeat a restricted fact. */
+record InheritedLabelApplier(LocalMember self, StoreExecutor store, AttachmentFileService files, Caller caller) {
     /**
      * A submission after the check.
      *
-     * @param warning the inherited level, if there is one and the caller may learn it
+     * @param levels the inherited levels, by the index of the entry
+     * @param maySplit whether the service may split the change by level. It may not if the sender has mixed labels.
      */
-    record LabeledSubmission(Submission submission, Optional<Confidentiality> warning) {
-        ApiResponse addWarning(ApiResponse response) {
-            return warning.map(level -> {
-                        JsonObject body = response.body().toJsonObject();
-                        JsonObject entry = JsonObject.of(
-                                "code",
-                                LabelInheritance.CODE,
-                                "message",
-                                "An entry repeats a restricted fact of this patient, so all entries of the change got"
-                                        + " the label " + level.code() + " and are withheld from the other"
-                                        + " organizations.");
-                        body.put(
-                                "warnings",
-                                body.getJsonArray("warnings", new JsonArray()).add(entry));
-                        return new ApiResponse(response.status(), response.headers(), body.toBuffer());
-                    })
-                    .orElse(response);
-        }
-    }
+    record LabeledSubmission(Submission submission, Map<Integer, Confidentiality> levels, boolean maySplit) {}
 
     Future<LabeledSubmission> apply(Submission submission) {
-        if (submission.section() != Section.MEDICAL) {
-            return Future.succeededFuture(new LabeledSubmission(submission, Optional.empty()));
+        if (submission.section() != Section.MEDICAL || !self.epoch().allows(ProtocolFeature.RESTRICTIONS)) {
+            return Future.succeededFuture(new LabeledSubmission(submission, Map.of(), false));
         }
         return AttachmentTexts.search(files, texts -> store.read(session -> apply(session, submission, texts)));
     }
@@ -68,17 +47,15 @@ record InheritedLabelApplier(StoreExecutor store, AttachmentFileService files, C
                     index,
                     new ProposedEntry(submission.card(), submission.resources().get(index), namesVersion));
         }
-        Optional<Confidentiality> sent = SecurityLabels.of(submission.resources());
-        Optional<Confidentiality> inherited = new LabelInheritance(session, caller, texts)
-                .find(proposed).values().stream()
-                        .max(Comparator.naturalOrder())
-                        .filter(level -> sent.filter(own -> own.includes(level)).isEmpty());
-        return new LabeledSubmission(
-                inherited
-                        .map(level -> submission.withEntries(submission.entries().stream()
-                                .map(entry -> LabelInheritance.label(entry, level))
-                                .toList()))
-                        .orElse(submission),
-                inherited.filter(level -> caller.hasScope(ApiScopes.READ)));
+        Map<Integer, Confidentiality> levels = new LabelInheritance(session, caller, texts).find(proposed);
+        List<Content.Entry> entries = new ArrayList<>(submission.entries());
+        levels.forEach((index, level) -> entries.set(index, LabelInheritance.label(entries.get(index), level)));
+        boolean maySplit = self.epoch().allows(ProtocolFeature.GROUPS)
+                && submission.resources().stream()
+                                .map(SecurityLabels::of)
+                                .distinct()
+                                .count()
+                        == 1;
+        return new LabeledSubmission(levels.isEmpty() ? submission : submission.withEntries(entries), levels, maySplit);
     }
 }

@@ -1,11 +1,16 @@
 package health.countersign.restapi;
 
+import health.countersign.domain.Confidentiality;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.label.CompanionUpdate;
 import health.countersign.member.label.EntryWrite;
 import health.countersign.member.label.LabelEffect;
 import health.countersign.member.label.LabelNotice;
 import health.countersign.member.label.LabelSpreader;
+import health.countersign.member.repeat.LabelInheritance;
+import health.countersign.member.submit.ConfidentialitySplitter;
 import health.countersign.member.submit.Submission;
+import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
@@ -31,7 +36,11 @@ record LabeledChange(
             writes.put(
                     index,
                     new EntryWrite(
-                            submission.card(), entry, submission.resources().get(index), namesVersion));
+                            submission.card(),
+                            entry,
+                            submission.resources().get(index),
+                            namesVersion,
+                            inherited.levels().containsKey(index)));
         }
         Map<Integer, LabelEffect> effects = new TreeMap<>(labels.spread(writes, Set.of()));
         if (effects.isEmpty()) {
@@ -46,6 +55,11 @@ record LabeledChange(
         return new LabeledChange(inherited, inherited.submission(), List.of());
     }
 
+    /** Returns the changes to sign. If the service has labeled only some entries, the others keep their readers. */
+    List<Submission> group() {
+        return inherited.maySplit() ? ConfidentialitySplitter.split(submission) : List.of(submission);
+    }
+
     /** Builds the changes to the stored entries that must follow the labels. */
     List<Submission> companions(SqlSession session) {
         return CompanionUpdate.submissions(session, effects, submission.deadline());
@@ -55,27 +69,36 @@ record LabeledChange(
         return effects.stream().anyMatch(effect -> !effect.notices().isEmpty());
     }
 
-    /** Adds the notices to the field {@code warnings} of a response. */
-    ApiResponse addWarnings(ApiResponse accepted) {
-        ApiResponse response = inherited.addWarning(accepted);
-        if (!hasNotices()) {
+    /** Adds the inherited labels and the notices to the field {@code warnings} of a response. */
+    ApiResponse addWarnings(ApiResponse response, Caller caller) {
+        Map<Integer, Confidentiality> levels = caller.hasScope(ApiScopes.READ) ? inherited.levels() : Map.of();
+        if (levels.isEmpty() && !hasNotices()) {
             return response;
         }
         JsonObject body = response.body().toJsonObject();
         JsonArray warnings = body.getJsonArray("warnings", new JsonArray());
+        new TreeMap<>(levels)
+                .forEach((index, level) -> warnings.add(warning(
+                        index,
+                        new LabelNotice(
+                                LabelInheritance.CODE, LabelInheritance.message(level), List.of(), List.of()))));
         for (int index = 0; index < effects.size(); index++) {
             for (LabelNotice notice : effects.get(index).notices()) {
-                warnings.add(new JsonObject()
-                        .put("code", notice.code())
-                        .put("message", notice.message())
-                        .put("entry", submission.entries().get(index).name())
-                        .put("organizations", new JsonArray(notice.organizations()))
-                        .put("resources", new JsonArray(notice.resources())));
+                warnings.add(warning(index, notice));
             }
         }
         return new ApiResponse(
                 response.status(),
                 response.headers(),
                 body.put("warnings", warnings).toBuffer());
+    }
+
+    private JsonObject warning(int index, LabelNotice notice) {
+        return new JsonObject()
+                .put("code", notice.code())
+                .put("message", notice.message())
+                .put("entry", submission.entries().get(index).name())
+                .put("organizations", new JsonArray(notice.organizations()))
+                .put("resources", new JsonArray(notice.resources()));
     }
 }

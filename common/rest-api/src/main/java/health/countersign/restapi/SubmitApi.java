@@ -95,7 +95,7 @@ record SubmitApi(
                 .compose(request -> pipeline.citations()
                         .forRequest(purpose, Cancellation.of(context), Cancellation.NEVER, caller.requestTime())
                         .complete(request.submission())
-                        .compose(new InheritedLabelApplier(store, files, caller)::apply)
+                        .compose(new InheritedLabelApplier(self, store, files, caller)::apply)
                         .compose(inherited -> spreadLabels(inherited, caller, purpose))
                         .compose(completed -> new DuplicateCardWarningDecorator(store, caller)
                                 .around(
@@ -143,13 +143,14 @@ record SubmitApi(
             WriteAuditor writes,
             RequestSpan span) {
         Submission submission = labeled.submission();
+        List<Submission> group = labeled.group();
         AtomicReference<SubmissionResult> signed = new AtomicReference<>();
         return pipeline.submitter()
-                .submit(submission, writes.audited(labeled::companions), registration, (session, outboxRecord) -> {
+                .submit(group, writes.audited(labeled::companions), registration, (session, outboxRecord) -> {
                     request.registerResubmission(session, outboxRecord);
                     signed.set(SubmissionResult.withLinkedCards(
                             self, session, pipeline.submitter(), submission, outboxRecord));
-                    writes.recordGroup(session, List.of(submission), outboxRecord.change());
+                    writes.recordGroup(session, group, outboxRecord.change());
                     signed.get()
                             .linked()
                             .forEach(linked ->
@@ -157,14 +158,14 @@ record SubmitApi(
                     responseRecorder.store(
                             session,
                             outboxRecord.change(),
-                            labeled.addWarnings(signed.get().response()));
+                            labeled.addWarnings(signed.get().response(), writes.caller()));
                 })
                 .onSuccess(outboxRecord -> {
                     span.linkChange(outboxRecord.change());
                     signed.get().linked().forEach(linked -> span.linkChange(linked.change()));
                     signed.get().linked().forEach(pipeline.submitter()::send);
                 })
-                .map(outboxRecord -> labeled.addWarnings(signed.get().response()));
+                .map(outboxRecord -> labeled.addWarnings(signed.get().response(), writes.caller()));
     }
 
     /** A submission, with a flag that enables automatic resubmission until the change is approved or rejected. */

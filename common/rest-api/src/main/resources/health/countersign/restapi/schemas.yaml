@@ -149,7 +149,7 @@ Submitted:
     warnings:
       description: >-
         The reasons why the person may have cards that this change does not cover. The code `label-inherited` means that
-        the change is restricted, because it repeats a restricted fact.
+        an entry is restricted, because it repeats a restricted fact.
       type: array
       items:
         type: object

@@ -81,6 +81,21 @@ class LabelSpreadIT extends MemberApiTestBase {
     }
 
     @Test
+    void restChangeWithOneRepeatKeepsItsOtherEntriesShared() {
+        commit(A, card, labeled(diagnosis("Bulimia")));
+        JsonObject repeat = diagnosis("Bulimia");
+
+        HttpResponse<Buffer> response = expect(202, post(A, changes(card), change(repeat, diagnosis("Asthma"))));
+        JsonObject accepted = committed(B, response.bodyAsJsonObject());
+
+        until(() -> section(B, card, "medical").encode().contains("Asthma"));
+        assertThat(section(B, card, "medical").encode()).doesNotContain("Bulimia");
+        assertThat(accepted.getJsonArray("warnings").getJsonObject(0).getMap())
+                .containsEntry("code", "label-inherited")
+                .containsEntry("entry", "Condition/" + repeat.getString("id"));
+    }
+
+    @Test
     void concurrentLabelsDoNotConflictOverTheirOriginal() {
         List<JsonObject> results = List.of(result(), result(), result());
         results.forEach(result -> commit(A, card, result));
@@ -105,6 +120,14 @@ class LabelSpreadIT extends MemberApiTestBase {
 
         until(() -> !read(B, "/v1/cards/" + card).encode().contains("Birch Lane"));
         assertThat(section(A, card, "medical").encode()).contains("Birch Lane");
+    }
+
+    private JsonObject diagnosis(String name) {
+        return json(
+                "{resourceType: 'Condition', id: ?, subject: ?, code: {text: ?}}",
+                UUID.randomUUID().toString(),
+                reference("Patient/" + patient),
+                name);
     }
 
     private JsonObject result() {

@@ -5,6 +5,7 @@ import health.countersign.member.label.LabelEffect;
 import health.countersign.member.label.LabelSpreader;
 import health.countersign.rules.resource.SecurityLabels;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Applies the effects of confidentiality labels to the planned writes. This is the last step of planning a Bundle. */
@@ -13,9 +14,11 @@ record BundleLabelPlanner(LabelSpreader spreader, BundlePlanningWorkspace plans,
     /**
      * Updates the writes in place, and returns the effects of those that remain.
      *
+     * @param inherited the indexes of the writes that have inherited their label
      * @param isRetry whether the decisions are those of an earlier attempt, and must stay as they are
      */
-    Map<Integer, LabelEffect> apply(Map<Integer, RequestedResourceWrite> writes, boolean isRetry) {
+    Map<Integer, LabelEffect> apply(
+            Map<Integer, RequestedResourceWrite> writes, Set<Integer> inherited, boolean isRetry) {
         Map<Integer, EntryWrite> entries = new TreeMap<>();
         writes.forEach((index, write) -> entries.put(
                 index,
@@ -23,7 +26,8 @@ record BundleLabelPlanner(LabelSpreader spreader, BundlePlanningWorkspace plans,
                         write.card(),
                         write.entry(),
                         write.resource(),
-                        write.base().isPresent())));
+                        write.base().isPresent(),
+                        inherited.contains(index))));
         Map<Integer, LabelEffect> effects = new TreeMap<>(spreader.spread(entries, plans.disclosedCards()));
         effects.forEach((index, effect) -> effect.replacement().ifPresent(entry -> {
             RequestedResourceWrite sent = writes.get(index);

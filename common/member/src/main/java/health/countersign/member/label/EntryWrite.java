@@ -9,5 +9,7 @@ import health.countersign.store.content.Content;
  *
  * @param resource the parsed entry
  * @param namesVersion whether the sender names the version that it replaces, and so knows that version's label
+ * @param inheritsLabel whether the service has added the entry's label, because the entry repeats a restricted fact
  */
-public record EntryWrite(CardId card, Content.Entry entry, JsonNode resource, boolean namesVersion) {}
+public record EntryWrite(
+        CardId card, Content.Entry entry, JsonNode resource, boolean namesVersion, boolean inheritsLabel) {}

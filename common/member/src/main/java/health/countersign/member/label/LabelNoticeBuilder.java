@@ -39,18 +39,26 @@ final class LabelNoticeBuilder {
     private final EntryGraph graph;
     private final ResourceAccessPolicy reads;
     private final EditPermission permission;
+    private final Map<EntryNode, List<EntryNode>> sharedCopies;
     private final Map<EntryNode, List<EntryNode>> blockedByCause = new HashMap<>();
     private final Map<EntryNode, Optional<String>> names = new HashMap<>();
     private final Map<EntryNode, Set<String>> earlierReaders = new HashMap<>();
     private final Map<EntryNode, List<EntryNode>> sharedReferrers = new HashMap<>();
 
-    /** @param blocked the entries that could not be labeled, each with the written entries that it reveals */
+    /**
+     * Creates a builder for one request.
+     *
+     * @param blocked the entries that could not be labeled, each with the written entries that it reveals
+     * @param sharedCopies the shared entries that state the same fact as a written entry
+     */
     LabelNoticeBuilder(
             LocalMember self,
             EntryGraph graph,
             ResourceAccessPolicy reads,
             EditPermission permission,
-            Map<EntryNode, Set<EntryNode>> blocked) {
+            Map<EntryNode, Set<EntryNode>> blocked,
+            Map<EntryNode, List<EntryNode>> sharedCopies) {
+        this.sharedCopies = sharedCopies;
         this.self = self;
         this.graph = graph;
         this.reads = reads;
@@ -182,10 +190,10 @@ final class LabelNoticeBuilder {
         Message message = new Message();
         message.add(
                 "Not labeled, because another organization wrote it: %s.",
-                blocked.stream().filter(this::isForeign));
+                blocked.stream().filter(permission::isForeign));
         message.add(
-                "Not labeled, because it is on a linked card. Label it there: %s.",
-                blocked.stream().filter(node -> !node.card.equals(entry.card)));
+                "Not labeled, because it is on a linked card that does not accept your changes: %s.",
+                blocked.stream().filter(node -> !node.card.equals(entry.card) && !permission.isWritable(node.card)));
         message.add("Not labeled, because your token may not update it: %s.", blocked.stream());
         message.add(
                 "Still shared, because it is not used by restricted entries alone: %s.",
@@ -196,11 +204,10 @@ final class LabelNoticeBuilder {
         message.add(
                 "Still shared, and refers to restricted data. Check whether it reveals the fact: %s.",
                 labeled.stream().flatMap(node -> sharedReferrers(node).stream()));
+        message.add(
+                "Still shared, and states the same fact. If that fact is confidential, label this copy too: %s.",
+                sharedCopies.getOrDefault(entry, List.of()).stream());
         return message.toNotice("label-incomplete");
-    }
-
-    private boolean isForeign(EntryNode node) {
-        return !permission.author(node).equals(Optional.of(self.id()));
     }
 
     private static boolean leadsToSharedPart(Link link) {

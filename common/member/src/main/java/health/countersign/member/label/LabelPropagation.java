@@ -27,7 +27,7 @@ final class LabelPropagation {
     private final Map<EntryNode, Set<EntryNode>> blocked = new LinkedHashMap<>();
 
     LabelPropagation(EntryGraph graph, EditPermission permission, AttachmentTexts texts) {
-        this.duplicates = new DuplicateFinder<>(permission.updates().session(), texts);
+        this.duplicates = new DuplicateFinder<>(permission.session(), texts);
         this.originals = new OriginalContentMatcher(graph, texts);
         this.graph = graph;
         this.permission = permission;
@@ -59,16 +59,16 @@ final class LabelPropagation {
 
     /**
      * Links the entries that repeat the fact of a stored entry which the request labels, such as the same diagnosis at
-     * earlier visits. A Medication is left out, because it follows the entries that use it.
+     * earlier visits. A Medication is left out, because it follows the entries that use it. An inherited label is not
+     * about its entry's own fact: an asthma whose note names a restricted diagnosis must not hide every other asthma.
      */
     private void linkDuplicates(List<EntryNode> labeled) {
         labeled.stream()
                 .filter(node -> node.stored.isPresent() && !node.storedLevel.includes(node.level))
-                .forEach(node -> duplicates.add(
-                        node,
-                        node.card,
-                        EntryNode.parse(node.stored.orElseThrow().body()),
-                        node.resource()));
+                .filter(node -> !node.write.orElseThrow().inheritsLabel())
+                .filter(node -> DuplicateFinder.isDeliberate(
+                        EntryNode.parse(node.stored.orElseThrow().body()), node.resource()))
+                .forEach(node -> duplicates.add(node, node.card, node.resource(), node.level));
         if (duplicates.isEmpty()) {
             return;
         }
@@ -107,7 +107,7 @@ final class LabelPropagation {
         }
         Set<EntryNode> causes = new LinkedHashSet<>();
         reasons.forEach(reason -> causes.addAll(reason.causes));
-        if (!permission.allows(node, causes)) {
+        if (!permission.allowsLabel(node, causes)) {
             blocked.computeIfAbsent(node, key -> new LinkedHashSet<>()).addAll(causes);
             return false;
         }

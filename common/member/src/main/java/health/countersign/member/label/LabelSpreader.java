@@ -7,6 +7,7 @@ import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.repeat.AttachmentTexts;
+import health.countersign.member.repeat.DuplicateFinder;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.rules.resource.SecurityLabels;
@@ -50,7 +51,7 @@ public record LabelSpreader(LocalMember self, SqlSession session, Caller caller,
             return Map.of();
         }
         EntryGraph graph = new EntryGraph(session, cards, writes.values());
-        EditPermission permission = new EditPermission(self.id(), policy(SmartScopeOperation.UPDATE));
+        EditPermission permission = new EditPermission(self, policy(SmartScopeOperation.UPDATE));
         Map<EntryNode, Set<EntryNode>> blocked = new LabelPropagation(graph, permission, texts).run();
         new ProviderContainment(graph, permission).run();
 
@@ -67,8 +68,10 @@ public record LabelSpreader(LocalMember self, SqlSession session, Caller caller,
                 updates.put(node, new CompanionUpdate(node));
             }
         }
+        Map<EntryNode, List<EntryNode>> copies =
+                new SharedCopyFinder(graph, new DuplicateFinder<>(session, texts)).find();
         LabelNoticeBuilder notices =
-                new LabelNoticeBuilder(self, graph, policy(SmartScopeOperation.READ), permission, blocked);
+                new LabelNoticeBuilder(self, graph, policy(SmartScopeOperation.READ), permission, blocked, copies);
         Map<K, LabelEffect> effects = new HashMap<>();
         writes.forEach((key, write) -> {
             EntryNode node = graph.nodeOf(write);
@@ -89,7 +92,7 @@ public record LabelSpreader(LocalMember self, SqlSession session, Caller caller,
                 node.write.filter(any -> node.edit.isNeeded()).map(write -> node.edit.apply(write.entry())),
                 false,
                 affected.stream()
-                        .filter(other -> other.card.equals(node.card))
+                        .filter(other -> other.card.equals(node.card) || other.edit.addsLabel())
                         .flatMap(other -> Stream.ofNullable(updates.get(other)))
                         .toList(),
                 notices.of(node, affected));

@@ -7,6 +7,7 @@ import health.countersign.fhir.value.FieldPath;
 import health.countersign.member.repeat.AttachmentTexts;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds originals that state a fact without being linked to its entry. An import links only the entries that it
@@ -40,7 +42,7 @@ record OriginalContentMatcher(EntryGraph graph, AttachmentTexts texts) {
      * @param words the words of the code, of the name and of a result's value
      * @param day the day of a result, because other results have the same code; empty for other entries
      */
-    private record Fact(EntryNode entry, String code, Set<String> words, String day) {
+    private record Fact(CardId card, String code, Set<String> words, String day) {
 
         boolean occursIn(String text, Set<String> textWords) {
             return textWords.containsAll(words)
@@ -49,28 +51,34 @@ record OriginalContentMatcher(EntryGraph graph, AttachmentTexts texts) {
         }
     }
 
-    /** Links each original whose text states one of the given entries to that entry. */
+    /**
+     * Links each original whose text states one of the given entries to that entry. Of several entries with the same
+     * fact, only the one with the highest level is linked.
+     */
     void link(List<EntryNode> entries) {
-        Map<String, List<Fact>> byLongestWord = entries.stream()
-                .flatMap(entry -> fact(entry).stream())
+        Map<Fact, EntryNode> facts = new LinkedHashMap<>();
+        entries.forEach(entry -> fact(entry)
+                .ifPresent(fact ->
+                        facts.merge(fact, entry, (first, next) -> first.level.includes(next.level) ? first : next)));
+        Map<String, List<Fact>> byLongestWord = facts.keySet().stream()
                 .collect(Collectors.groupingBy(
                         fact -> Collections.max(fact.words(), Comparator.comparingInt(String::length))));
-        if (!byLongestWord.isEmpty()) {
-            Set<CardId> cards = entries.stream().map(entry -> entry.card).collect(Collectors.toSet());
+        Set<CardId> cards = facts.keySet().stream().map(Fact::card).collect(Collectors.toSet());
+        if (!cards.isEmpty()) {
             graph.nodes().stream()
                     .filter(node -> node.isOriginal && cards.contains(node.card))
-                    .forEach(original -> link(original, byLongestWord));
+                    .forEach(original -> statedIn(original, byLongestWord)
+                            .forEach(fact -> original.linkTo(facts.get(fact), LinkKind.RESTATEMENT, "", false)));
         }
     }
 
-    private void link(EntryNode original, Map<String, List<Fact>> byLongestWord) {
+    private Stream<Fact> statedIn(EntryNode original, Map<String, List<Fact>> byLongestWord) {
         String text =
                 texts.of(original.resource()).collect(Collectors.joining("\n")).toLowerCase(Locale.ROOT);
         Set<String> words = words(text);
-        words.stream()
+        return words.stream()
                 .flatMap(word -> byLongestWord.getOrDefault(word, List.of()).stream())
-                .filter(fact -> fact.entry().card.equals(original.card) && fact.occursIn(text, words))
-                .forEach(fact -> original.linkTo(fact.entry(), LinkKind.RESTATEMENT, "", false));
+                .filter(fact -> fact.card().equals(original.card) && fact.occursIn(text, words));
     }
 
     private static Optional<Fact> fact(EntryNode entry) {
@@ -85,7 +93,7 @@ record OriginalContentMatcher(EntryGraph graph, AttachmentTexts texts) {
         String day = time.substring(0, Math.min(time.length(), DATE_LENGTH));
         return words(code + " " + name).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Fact(entry, code, words(code + " " + name + " " + value), day));
+                : Optional.of(new Fact(entry.card, code, words(code + " " + name + " " + value), day));
     }
 
     private static Set<String> words(String text) {

@@ -2,6 +2,7 @@ package health.countersign.member.repeat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.fhir.reading.FactMentionFinder;
 import health.countersign.fhir.reading.FhirJson;
 import health.countersign.fhir.reading.StatedFact;
@@ -9,13 +10,13 @@ import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the stored entries that repeat the fact of an entry which someone has just labeled. Only the fact itself
@@ -29,8 +30,13 @@ public final class DuplicateFinder<T> {
     private final FactMentionFinder mentions = new FactMentionFinder();
     private final LinkedCardFinder linkedCards;
 
-    /** The labeled entries by key, for each card of their patient. A request can be about several patients. */
-    private final Map<CardId, Map<String, List<T>>> labeled = new HashMap<>();
+    /**
+     * The labeled entries by key, for each card of their patient. A request can be about several patients. A key has
+     * only the entry with the highest level, so that the work does not grow with the product of entries and duplicates.
+     */
+    private final Map<CardId, Map<String, Labeled<T>>> labeled = new HashMap<>();
+
+    private record Labeled<T>(T entry, Confidentiality level) {}
 
     public DuplicateFinder(SqlSession session, AttachmentTexts texts) {
         this.reader = new FactReader(new ResourceRepository(session), List.of());
@@ -42,29 +48,29 @@ public final class DuplicateFinder<T> {
      * Returns whether a label in a new version is about that entry. A restricted document labels everything that it
      * repeats, and a restricted admission message labels the patient's allergies, although neither is confidential.
      */
-    static boolean isDeliberate(JsonNode before, JsonNode after) {
+    public static boolean isDeliberate(JsonNode before, JsonNode after) {
         String original = originalOf(after);
         return original.equals(originalOf(before))
                 || !(original.startsWith("DocumentReference/")
                         || after.path("resourceType").asText().equals("AllergyIntolerance"));
     }
 
-    /** Adds an entry whose new version has a higher label than the stored one. */
-    public void add(T entry, CardId card, JsonNode before, JsonNode after) {
-        if (!isDeliberate(before, after)) {
-            return;
-        }
+    /** Adds a labeled entry. */
+    public void add(T entry, CardId card, JsonNode resource, Confidentiality level) {
         if (!labeled.containsKey(card)) {
-            Map<String, List<T>> ofPatient = new HashMap<>();
+            Map<String, Labeled<T>> ofPatient = new HashMap<>();
             linkedCards.of(card).forEach(linked -> labeled.put(linked, ofPatient));
         }
-        Map<String, List<T>> byKey = labeled.get(card);
-        for (StatedFact fact : reader.factsOf(card, after)) {
+        Map<String, Labeled<T>> byKey = labeled.get(card);
+        for (StatedFact fact : reader.factsOf(card, resource)) {
             if (fact.kind() != StatedFact.Kind.SERIES && fact.kind() != StatedFact.Kind.REASON) {
                 mentions.add(fact);
-                fact.keys()
-                        .forEach(key -> byKey.computeIfAbsent(key, unknown -> new ArrayList<>())
-                                .add(entry));
+                for (String key : fact.keys()) {
+                    byKey.merge(
+                            key,
+                            new Labeled<>(entry, level),
+                            (first, next) -> first.level().includes(level) ? first : next);
+                }
             }
         }
     }
@@ -73,14 +79,22 @@ public final class DuplicateFinder<T> {
         return labeled.isEmpty();
     }
 
-    /** Returns the labeled entries whose fact a resource repeats. */
+    /** Returns the labeled entries whose fact a resource states, or mentions in a text or an attachment. */
     public Set<T> repeatedBy(CardId card, JsonNode resource) {
-        Map<String, List<T>> byKey = labeled.getOrDefault(card, Map.of());
-        if (byKey.isEmpty()) {
-            return Set.of();
-        }
-        return reader.keysOf(card, resource, mentions, texts).stream()
-                .flatMap(key -> byKey.getOrDefault(key, List.of()).stream())
+        return labeled.containsKey(card)
+                ? withKeys(card, reader.keysOf(card, resource, mentions, texts).stream())
+                : Set.of();
+    }
+
+    /** Returns the labeled entries whose fact a resource states. This method reads no files. */
+    public Set<T> statedBy(CardId card, JsonNode resource) {
+        return withKeys(card, reader.factsOf(card, resource).stream().flatMap(fact -> fact.keys().stream()));
+    }
+
+    private Set<T> withKeys(CardId card, Stream<String> keys) {
+        Map<String, Labeled<T>> byKey = labeled.getOrDefault(card, Map.of());
+        return keys.flatMap(key -> Stream.ofNullable(byKey.get(key)))
+                .map(Labeled::entry)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

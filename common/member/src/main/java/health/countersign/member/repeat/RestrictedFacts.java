@@ -11,9 +11,9 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -38,7 +38,13 @@ final class RestrictedFacts {
     /** The shared entries by type and key. A type is read only when an entry repeats a restricted one. */
     private final Map<String, Map<String, List<CurrentResourceVersion>>> shared = new HashMap<>();
 
-    private final Map<CurrentResourceVersion.Version, Boolean> released = new HashMap<>();
+    private final Map<Copies, Boolean> released = new HashMap<>();
+
+    /** The keys of the facts that the restricted entries are about, without the reasons that they give. */
+    private final Set<String> subjectKeys = new HashSet<>();
+
+    /** The shared entries of one type that have a key. */
+    private record Copies(String type, String key) {}
 
     /** One fact of one restricted entry. */
     private record Source(CardId card, JsonNode resource, StatedFact fact, Confidentiality level) {}
@@ -54,6 +60,9 @@ final class RestrictedFacts {
             for (StatedFact fact : reader.factsOf(card, resource)) {
                 Source source = new Source(card, resource, fact, level);
                 mentions.add(fact);
+                if (fact.kind() != StatedFact.Kind.REASON) {
+                    subjectKeys.addAll(fact.keys());
+                }
                 fact.keys()
                         .forEach(key -> sources.computeIfAbsent(key, unknown -> new ArrayList<>())
                                 .add(source));
@@ -83,26 +92,39 @@ final class RestrictedFacts {
 
     private boolean isDisclosed(Source source, String key) {
         String type = source.resource().path("resourceType").asText();
-        List<List<CurrentResourceVersion>> copies = Stream.concat(
+        List<Copies> copies = Stream.concat(
                         type.startsWith("Medication") ? MEDICATION_TYPES.stream() : Stream.of(type),
                         Stream.of("Condition"))
-                .map(each -> shared.computeIfAbsent(each, this::readShared))
-                .flatMap(index -> Stream.concat(Stream.of(key), source.fact().mainKeys().stream())
-                        .map(index::get))
-                .filter(Objects::nonNull)
+                .flatMap(each -> Stream.concat(Stream.of(key), source.fact().mainKeys().stream())
+                        .map(fact -> new Copies(each, fact)))
+                .filter(each -> !entriesOf(each).isEmpty())
                 .toList();
-        return !copies.isEmpty()
-                && (!wasLabeledLater(source)
-                        || copies.stream().flatMap(List::stream).anyMatch(this::isReleased));
+        return !copies.isEmpty() && (!wasLabeledLater(source) || copies.stream().anyMatch(this::isAnyReleased));
+    }
+
+    private List<CurrentResourceVersion> entriesOf(Copies copies) {
+        return shared.computeIfAbsent(copies.type(), this::readShared).getOrDefault(copies.key(), List.of());
     }
 
     private boolean wasLabeledLater(Source source) {
         return source.fact().kind() != StatedFact.Kind.REASON
-                && reader.wasLabeledLater(source.card(), source.resource());
+                && reader.wasLabeledLater(source.card(), source.resource())
+                && !namesAnotherRestrictedFact(source);
     }
 
-    private boolean isReleased(CurrentResourceVersion entry) {
-        return released.computeIfAbsent(entry.version(), version -> reader.wasRestricted(entry));
+    /** Returns whether an entry may have its label only because it names the fact of another restricted entry. */
+    private boolean namesAnotherRestrictedFact(Source source) {
+        Set<String> named = mentions.keysIn(source.resource(), Stream.empty());
+        reader.factsOf(source.card(), source.resource()).stream()
+                .filter(fact -> fact.kind() != StatedFact.Kind.REASON)
+                .forEach(fact -> fact.keys().forEach(named::remove));
+        return named.stream().anyMatch(subjectKeys::contains);
+    }
+
+    /** Returns whether someone has removed the label of one of the copies. */
+    private boolean isAnyReleased(Copies copies) {
+        return released.computeIfAbsent(
+                copies, unknown -> entriesOf(copies).stream().anyMatch(reader::wasRestricted));
     }
 
     private Map<String, List<CurrentResourceVersion>> readShared(String type) {

@@ -1,5 +1,6 @@
 package health.countersign.member.submit;
 
+import health.countersign.domain.CardId;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.rules.resource.SecurityLabels;
@@ -40,16 +41,18 @@ public record CompanionChanges(
      * Signs a group of changes and their companions. Restricted companions go at the start of the group as long as it
      * has room, so that they commit atomically with it. The others are separate changes that depend on the group. A
      * companion that is not restricted is always separate, so that a reviewer's refusal of it cannot block the label.
+     * A companion on a linked card is independent of the group, because each card has its own order of changes.
      *
      * @param complete see {@link ProposalSigner#sign}
      */
     public SignedChanges sign(SqlSession session, ProposalSigner signer, List<Submission> group, boolean complete) {
         int room = signer.self().epoch().allows(ProtocolFeature.GROUPS) ? HeaderExtensions.MAX_GROUP - group.size() : 0;
+        CardId card = group.get(0).card();
         List<Submission> atomic = new ArrayList<>();
         List<Submission> separate = new ArrayList<>();
         for (Submission companion : source.apply(session)) {
             boolean isRestricted = SecurityLabels.of(companion.resources()).isPresent();
-            (isRestricted && atomic.size() < room ? atomic : separate).add(companion);
+            (isRestricted && companion.card().equals(card) && atomic.size() < room ? atomic : separate).add(companion);
         }
         int offset = atomic.size();
         atomic.addAll(group);
@@ -57,8 +60,9 @@ public record CompanionChanges(
         signed.subList(0, offset).forEach(companion -> audit.accept(session, companion));
         List<OutboxRecord> all = new ArrayList<>(signed);
         for (Submission companion : separate) {
-            Submission dependent =
-                    companion.requiring(signed.get(signed.size() - 1).change());
+            Submission dependent = companion.card().equals(card)
+                    ? companion.requiring(signed.get(signed.size() - 1).change())
+                    : companion;
             OutboxRecord next = signer.sign(session, List.of(dependent), false).get(0);
             new AutoResubmissionTable(session).add(next.change(), companion.deadline());
             audit.accept(session, next);

@@ -32,7 +32,8 @@ record SubmissionRestrictionGuard(Epoch epoch, SqlSession session, Instant now) 
                     "restricted-entry-foreign",
                     "Entry belongs to another organization",
                     "Only the organization that last wrote an entry can restrict it, or update it while it is"
-                            + " restricted. Write a new entry instead.");
+                            + " restricted. An update also restricts an entry if it adds a restricted fact."
+                            + " Write a new entry instead.");
         }
         RestrictionCheck check = new RestrictionCheck(
                 epoch,

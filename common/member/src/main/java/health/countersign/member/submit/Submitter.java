@@ -69,18 +69,17 @@ public final class Submitter {
      * Submits a change. The future succeeds once the signed proposal has been written to Kafka. Under overload, the
      * change is rejected before it is signed.
      *
+     * @param group one change, or several that are committed together. The future returns the last one.
      * @param inTransaction a callback that makes further writes in the same database transaction that stores the signed
      *     proposal
      */
     public Future<OutboxRecord> submit(
-            Submission submission,
+            List<Submission> group,
             CompanionChanges companions,
             ErasedDataCheckMode registration,
             BiConsumer<SqlSession, OutboxRecord> inTransaction) {
-        return admission.admit(submission.section())
-                ? signAdmitted(
-                                new SigningRequest(List.of(submission), companions, registration, inTransaction),
-                                TIMEOUT_MILLIS)
+        return admission.admit(last(group).section())
+                ? signAdmitted(new SigningRequest(group, companions, registration, inTransaction), TIMEOUT_MILLIS)
                         .compose(signed -> Future.all(
                                         signed.all().stream().map(this::send).toList())
                                 .map(signed.last()))
