@@ -24,19 +24,22 @@ const smartScopes = (claims) => scopes(claims).flatMap((scope) => {
 const permits = (claims, type, permission) => smartScopes(claims)
   .some((scope) => [type, '*'].includes(scope.type) && scope.permissions.includes(permission));
 
-/** A relative or absolute FHIR reference, with its resource type and its id. A version may follow. */
-const REFERENCE = /^(?:[^?#]*\/)?([A-Z][A-Za-z]*)\/([^/?#]+)(?:\/_history\/[^/?#]+)?$/;
+/** A relative or absolute FHIR reference, with its resource type and its id. A version or a query may follow. */
+const REFERENCE = /^(?:[^?#]*\/)?([A-Z][A-Za-z]*)\/([^/?#]+)(?:\/_history\/[^/?#]+)?\/?(?:[?#].*)?$/;
 const PRIVATE_PERSONS = ['Patient', 'RelatedPerson', 'Person'];
+const STAFF = ['Practitioner', 'PractitionerRole'];
+const STAFF_SCOPE = /^(?:cards:|audit:|user\/|system\/)/;
 
 /**
  * Returns whether the token names a user who is neither the patient nor a member of staff.
  *
  * @param {Claims} claims
  */
-function namesAnotherPerson({ patient, fhirUser, profile }) {
+function namesAnotherPerson(claims) {
+  const { patient, fhirUser, profile } = claims;
   const [, type = '', id] = REFERENCE.exec(String(fhirUser || profile)) ?? [];
-  if (type === 'Patient' && id === patient) return false;
-  return patient && fhirUser ? !['Practitioner', 'PractitionerRole'].includes(type) : PRIVATE_PERSONS.includes(type);
+  if (PRIVATE_PERSONS.includes(type)) return patient ? type !== 'Patient' || id !== patient : type !== 'Person';
+  return Boolean(patient && fhirUser) && !STAFF.includes(type) && !scopes(claims).some((scope) => STAFF_SCOPE.test(scope));
 }
 
 /** @type {(claims: Claims) => boolean} */

@@ -73,7 +73,8 @@ test('a receptionist is offered neither medical entries, corrections nor consent
 test('a user who is neither the patient nor staff is a guardian', () => {
   const users = ['Patient/p1', 'https://ehr.example/Practitioner/7/_history/1', undefined, 'Patient/p2', 'RelatedPerson/p1', 'nonsense'];
   assert.deepEqual(users.map((fhirUser) => isGuardian({ patient: 'p1', fhirUser })), [false, false, false, true, true, true]);
-  assert.deepEqual([isGuardian({ fhirUser: 'Person/7' }), isGuardian({ fhirUser: 'Device/7' })], [true, false]);
+  assert.deepEqual(['RelatedPerson/7', 'Person/7', 'Device/7'].map((fhirUser) => isGuardian({ fhirUser })), [true, false, false]);
+  assert.deepEqual(['Person/7', 'Device/7'].map((fhirUser) => isGuardian({ patient: 'p1', fhirUser, scope: 'user/*.rs' })), [true, false]);
 });
 
 test('a denial belongs to the patient unless a guardian has recorded it', () => {

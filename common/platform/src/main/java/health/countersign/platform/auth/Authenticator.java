@@ -227,16 +227,17 @@ public final class Authenticator {
         Instant now = clock.instant();
         Optional<TokenUser> user = TokenUser.of(token);
         Optional<String> launchPatient = token.claim("patient");
+        Set<String> scopes = token.scopes(issuer.flatMap(Issuer::scopeClaim));
         Optional<Set<String>> guardianOf = token.guardianships()
                 .map(all -> all.stream()
                         .filter(guardianship -> now.isBefore(guardianship.until()))
                         .map(Guardianship::patient)
                         .collect(Collectors.toSet()))
-                .or(() -> user.filter(named -> named.isGuardian(launchPatient))
+                .or(() -> user.filter(named -> named.isGuardian(launchPatient, Caller.hasStaffScope(scopes)))
                         .map(named -> launchPatient.map(Set::of).orElse(Set.of())));
         return new Caller(
                 organization,
-                token.scopes(issuer.flatMap(Issuer::scopeClaim)),
+                scopes,
                 token.subject(issuer.flatMap(Issuer::subjectClaim)),
                 // In a guardian's token, the patient claim must not make the guardian a patient.
                 launchPatient.filter(id -> guardianOf.isEmpty()),

@@ -73,9 +73,11 @@ public record Caller(
      * an app was launched. Such a token is recognized by its staff scopes or by its {@code fhirUser} claim.
      */
     public boolean isPatient() {
-        return patient.isPresent()
-                && !practitioner
-                && scopes.stream().noneMatch(scope -> STAFF_SCOPE.matcher(scope).lookingAt());
+        return patient.isPresent() && !practitioner && !hasStaffScope(scopes);
+    }
+
+    static boolean hasStaffScope(Set<String> scopes) {
+        return scopes.stream().anyMatch(scope -> STAFF_SCOPE.matcher(scope).lookingAt());
     }
 
     /** Returns whether the token is a guardian's, even if all of its guardianships have ended. */

@@ -12,14 +12,15 @@ import java.util.regex.Pattern;
  * @param type the resource type, or an empty string if the claim is not a reference
  */
 record TokenUser(String type, String id) {
-    /** Matches a relative or absolute reference, with or without a version. */
+    /** Matches a relative or absolute reference, with or without a version or a query. */
     private static final Pattern REFERENCE =
-            Pattern.compile("(?:[^?#]*/)?([A-Z][A-Za-z]*)/([^/?#]+)(?:/_history/[^/?#]+)?");
+            Pattern.compile("(?:[^?#]*/)?([A-Z][A-Za-z]*)/([^/?#]+)(?:/_history/[^/?#]+)?/?(?:[?#].*)?");
 
     private static final String CLAIM = "fhirUser";
     private static final String PATIENT = "Patient";
+    private static final String PERSON = "Person";
     private static final Set<String> STAFF = Set.of("Practitioner", "PractitionerRole");
-    private static final Set<String> PRIVATE_PERSONS = Set.of(PATIENT, "RelatedPerson", "Person");
+    private static final Set<String> PRIVATE_PERSONS = Set.of(PATIENT, "RelatedPerson", PERSON);
     private static final TokenUser UNKNOWN = new TokenUser("", "");
 
     /** Returns the user of a token, or empty if the token names none. */
@@ -47,14 +48,17 @@ record TokenUser(String type, String id) {
     }
 
     /**
-     * Returns whether the user has the limits of a guardian. That applies to every user who is neither staff nor the
-     * patient. Without a patient, it applies only to people, because a backend service can name itself as a Device.
+     * Returns whether the user has the limits of a guardian. A Person can be a relative or a member of staff, and is
+     * taken for a relative only if the token names a patient. A user of any other type, such as the Device of a backend
+     * service, is a guardian only if the token would otherwise count as the patient's own.
      *
      * @param launchPatient the token's {@code patient} claim
+     * @param hasStaffScope whether the token has a scope that is not limited to one patient
      */
-    boolean isGuardian(Optional<String> launchPatient) {
-        return launchPatient.isPresent()
-                ? !isStaff() && !patient().equals(launchPatient)
-                : PRIVATE_PERSONS.contains(type);
+    boolean isGuardian(Optional<String> launchPatient, boolean hasStaffScope) {
+        if (!PRIVATE_PERSONS.contains(type)) {
+            return launchPatient.isPresent() && !isStaff() && !hasStaffScope;
+        }
+        return launchPatient.isPresent() ? !patient().equals(launchPatient) : !type.equals(PERSON);
     }
 }

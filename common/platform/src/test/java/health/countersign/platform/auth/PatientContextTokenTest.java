@@ -20,6 +20,9 @@ class PatientContextTokenTest extends TokenFixture {
         "https://ehr.example/fhir/Patient/ann/_history/3, patient/*.read, true",
         "Practitioner/7, patient/*.read, false",
         "Practitioner/7/_history/3, patient/*.read, false",
+        "Practitioner/7?_format=json, patient/*.read, false",
+        "Device/7, patient/*.read system/*.rs, false",
+        "dr.kim, patient/*.read user/*.rs, false",
         "https://ehr.example/fhir/PractitionerRole/7, patient/*.read, false"
     })
     void cliniciansTokenWithAPatientContextIsNotThePatients(String user, String scope, boolean isPatient) {
@@ -42,9 +45,7 @@ class PatientContextTokenTest extends TokenFixture {
                 "Patient/mother",
                 "Patient/mother/_history/ann",
                 "https://ehr.example/fhir/RelatedPerson/7/_history/2",
-                "https://ehr.example/fhir/RelatedPerson/7?next=/Practitioner/7",
-                "Device/7",
-                "ann"
+                "https://ehr.example/fhir/RelatedPerson/7?next=/Practitioner/7"
             })
     void userWhoIsNeitherThePatientNorStaffIsAGuardian(String user) {
         Map<String, Object> claims = claims("fhirUser", user);
@@ -58,13 +59,26 @@ class PatientContextTokenTest extends TokenFixture {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"Device/7", "ann"})
+    void unknownUserWithOnlyPatientScopesIsAGuardian(String user) {
+        Map<String, Object> claims = claims("fhirUser", user);
+        claims.putAll(Map.of("patient", "ann", "scope", "patient/*.read"));
+
+        assertThat(await(authenticator().authenticate(signed(claims))).guardianOf())
+                .contains(Set.of("ann"));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "fhirUser, RelatedPerson/7, false",
+        "fhirUser, Patient/ann, false",
+        "fhirUser, Person/7, true",
+        "profile, https://login.example/Person/kim, true",
         "profile, RelatedPerson/7, false",
         "fhirUser, Device/7, true",
         "profile, https://login.example/People/kim, true"
     })
-    void privatePersonWithoutAPatientReadsNothing(String claim, String user, boolean readsCards) {
+    void withoutAPatientClaimOnlyPatientsAndRelativesLoseTheirScopes(String claim, String user, boolean readsCards) {
         Map<String, Object> claims = claims(claim, user);
         claims.put("scope", "user/*.rs");
 
