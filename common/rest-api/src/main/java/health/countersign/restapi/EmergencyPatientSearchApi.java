@@ -18,7 +18,6 @@ import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.audit.AuditAction;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
@@ -26,7 +25,6 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -106,29 +104,16 @@ final class EmergencyPatientSearchApi {
                         results.add(PatientQueryResult.unanswered(self.id()));
                     }
                     PatientQueryResult result = PatientQueryResult.combine(results);
-                    return audit(caller, query, local.people(), result).map(result);
+                    return audit(caller, query, local.matches(), result).map(result);
                 }));
     }
 
-    /**
-     * Records a search in the audit log of every patient who matches, even if the response does not name the patient.
-     * If several people match, the reason can describe another one of them, so their logs get only the purpose code.
-     */
-    private Future<Void> audit(
-            Caller caller, PatientQuery query, List<List<CardId>> people, PatientQueryResult result) {
+    /** Records a search in the audit log of every patient who matches, even if the response does not name her. */
+    private Future<Void> audit(Caller caller, PatientQuery query, List<CardId> matches, PatientQueryResult result) {
         Set<CardId> cards = new LinkedHashSet<>(result.cards());
-        people.forEach(cards::addAll);
-        boolean isOnePerson = !result.ambiguous()
-                && people.size() <= 1
-                && (result.cards().isEmpty()
-                        || people.stream().noneMatch(person -> Collections.disjoint(person, result.cards())));
-        String reason = EmergencyReason.PURPOSE_PREFIX + query.reason();
-        if (isOnePerson || cards.isEmpty()) {
-            return auditor.record(caller, cards, AuditAction.PATIENT_QUERY, Optional.of(reason));
-        }
-        return auditor.record(caller, List.of(), AuditAction.PATIENT_QUERY, Optional.of(reason))
-                .compose(v -> auditor.record(
-                        caller, cards, AuditAction.PATIENT_QUERY, Optional.of(PurposeOfUseParser.code(reason))));
+        cards.addAll(matches);
+        return auditor.record(
+                caller, cards, AuditAction.PATIENT_QUERY, Optional.of(EmergencyReason.PURPOSE_PREFIX + query.reason()));
     }
 
     /**

@@ -146,10 +146,23 @@ class PatientMatchingIT extends MemberApiTestBase {
 
         assertThat(found.getString("outcome")).isEqualTo("ambiguous");
         assertThat(found.containsKey("card")).isFalse();
-        assertThat(reads(A, first).encode()).contains("emergency-search", CLINIC, "ETREAT");
-        assertThat(reads(CLINIC, second).encode())
-                .contains("emergency-search", "ETREAT")
-                .doesNotContain("unconscious", first);
+        assertThat(reads(A, first).encode()).contains("unconscious");
+        assertThat(List.of(logForPatient(A, first), logForPatient(CLINIC, second)))
+                .allSatisfy(log -> assertThat(log)
+                        .contains("emergency-search", CLINIC, "ETREAT")
+                        .doesNotContain("unconscious"));
+        assertThat(reads(CLINIC, second).encode()).doesNotContain(first);
+    }
+
+    private static String logForPatient(String organization, String card) {
+        String id = section(organization, card, "identity").getJsonObject(0).getString("id");
+        return expect(
+                        200,
+                        await(consortium
+                                .anonymous(organization, HttpMethod.GET, "/v1/cards/" + card + "/reads")
+                                .bearerTokenAuthentication(consortium.patientToken(organization, id))
+                                .send()))
+                .bodyAsString();
     }
 
     @Test

@@ -25,11 +25,12 @@ final class PatientAuditLogRedactor {
 
     /**
      * Matches the audit log descriptions of actions that concern only one card. The free-text reason that a caller
-     * gives for such an action is about that card's patient, so it needs no redaction.
+     * gives for such an action is about that card's patient, so it needs no redaction. An emergency search is not
+     * such an action, because it can match a namesake of the person whom its reason describes.
      */
     private static final Pattern SINGLE_CARD_ACTION = Pattern.compile(
             "(card|history|proposals?|reads|proof|lane|(no )?citation|emergency|erasure|withdrawal|refused"
-                    + "|answer|patient query|write|consent|link|handover|holders)"
+                    + "|answer|write|consent|link|handover|holders)"
                     + "( .*)?|fhir (history|\\$everything|\\w+/[\\w.-]+)");
 
     private PatientAuditLogRedactor() {}

@@ -72,9 +72,9 @@ public record PatientQuery(JsonNode patient, String reason) {
      * The outcome of a search in this organization's read model.
      *
      * @param result the matches that the requester may learn of
-     * @param people the cards of each matching person, including the people who are withheld from the requester
+     * @param matches the cards of all matching people, including the people who are withheld from the requester
      */
-    public record LocalSearch(PatientQueryResult result, List<List<CardId>> people) {}
+    public record LocalSearch(PatientQueryResult result, List<CardId> matches) {}
 
     /**
      * Searches this organization's read model. A person is withheld from the result if a restriction on one of the
@@ -90,7 +90,9 @@ public record PatientQuery(JsonNode patient, String reason) {
                 .filter(person -> cards(person).stream().noneMatch(card -> policy.isRestrictedFor(card, requester)))
                 .map(person -> PatientQueryResult.match(cards(person)))
                 .toList());
-        return new LocalSearch(result, people.stream().map(PatientQuery::cards).toList());
+        return new LocalSearch(
+                result,
+                people.stream().flatMap(person -> cards(person).stream()).toList());
     }
 
     /**

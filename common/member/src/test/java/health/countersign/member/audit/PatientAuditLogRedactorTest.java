@@ -24,6 +24,7 @@ class PatientAuditLogRedactorTest {
                 "fhir Bundle; fhir Bundle",
                 "search identifier=urn%3Amrn%7CM-18; search",
                 "trace ottilie vance; trace",
+                "patient query; patient query",
                 "list; list"
             })
     void removesTheQueryAndTheFreeTextOfAnActionOnSeveralCards(String stored, String shown) {
@@ -34,16 +35,7 @@ class PatientAuditLogRedactorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "card",
-                "history",
-                "emergency",
-                "patient query",
-                "proposal 0a1b",
-                "fhir Condition/c-1",
-                "fhir $everything"
-            })
+    @ValueSource(strings = {"card", "history", "emergency", "proposal 0a1b", "fhir Condition/c-1", "fhir $everything"})
     void keepsAnActionOnThePatientsCardAlone(String stored) {
         assertThat(PatientAuditLogRedactor.redact(accessEvent(stored))).isEqualTo(accessEvent(stored));
     }
