@@ -1,6 +1,7 @@
 package health.countersign.server;
 
 import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.texts;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +14,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,43 @@ class CorrectedClaimIT extends MemberApiTestBase {
                 .isFalse();
         assertThat(fhir("PaymentNotice", payment(first)).bodyAsString()).contains("claim-replaced");
         created(fhir("PaymentNotice", payment(second)));
+    }
+
+    @Test
+    void receivablesArePagedWithAnOpaqueCursorAndTheCsvFileHasAllPages() throws Exception {
+        List<String> cards = new ArrayList<>();
+        for (String id : List.of(patient, patient + "-2", patient + "-3")) {
+            String card = open(id);
+            committed(OFFICE, submit("hospital-a", changes(card), encounter(id)));
+            committed(OFFICE, submit(OFFICE, changes(card), claim(id, 100).put("id", "c1")));
+            cards.add(card);
+        }
+        String path = "/v1/receivables?list=all&limit=1";
+
+        JsonObject page = read(OFFICE, path);
+        List<String> listed = new ArrayList<>(texts(page.getJsonArray("receivables"), "card"));
+        String firstCursor = page.getString("next");
+        while (page.containsKey("next")) {
+            assertThat(page.getString("next")).doesNotContain(listed);
+            page = expect(200, get(OFFICE, path + "&after=" + page.getString("next")))
+                    .bodyAsJsonObject();
+            listed.addAll(texts(page.getJsonArray("receivables"), "card"));
+        }
+
+        assertThat(listed).isSorted().containsOnlyOnceElementsOf(cards);
+        assertThat(csvCards(path)).isEqualTo(listed);
+        assertThat(csvCards(path + "&after=" + firstCursor))
+                .isEqualTo(listed.stream().dropWhile(listed.get(0)::equals).toList());
+        expect(400, get(OFFICE, path + "&after=AAAA" + firstCursor));
+    }
+
+    private static List<String> csvCards(String path) {
+        return expect(200, get(OFFICE, path + "&format=csv"))
+                .bodyAsString()
+                .lines()
+                .skip(1)
+                .map(line -> line.substring(0, line.indexOf(',')).replace("\"", ""))
+                .toList();
     }
 
     private static HttpResponse<Buffer> fhir(String type, JsonObject resource) throws Exception {
