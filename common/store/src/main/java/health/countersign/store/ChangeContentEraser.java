@@ -9,6 +9,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.FileDeletionCandidateTable;
 import health.countersign.store.erased.ErasedCopyTable;
 import health.countersign.store.erased.ErasedCopyTable.ErasedCopy;
+import health.countersign.store.erased.ErasureHistoryTable;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.AutoResubmissionTable;
@@ -112,7 +113,10 @@ public record ChangeContentEraser(SqlSession session) {
         List<StoredProposal> covered = changesWithContent(card, sections).stream()
                 .filter(stored -> erasures.cover(stored.header()))
                 .toList();
-        new RemovedResourceLog(session).addErased(card, covered);
+        // A rebuild of the read model replays old erasures, and must not store the ids of their resources again.
+        if (!new ErasureHistoryTable(session).contains(card, erasure.id().hex())) {
+            new RemovedResourceLog(session).addErased(card, covered);
+        }
         new ErasureTombstoneWriter(session).record(erasure, covered);
         deleteContent(card, sections, covered);
         for (Section section : sections) {

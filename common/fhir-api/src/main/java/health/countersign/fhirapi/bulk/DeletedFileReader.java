@@ -34,7 +34,6 @@ final class DeletedFileReader {
     private static final int MAX_CARDS = 50;
     private static final int MAX_ENTRIES = 500;
 
-    private final ExportClient client;
     private final ExportJob job;
     private final ExportRequest request;
 
@@ -44,14 +43,13 @@ final class DeletedFileReader {
     private final Set<String> members = new HashSet<>();
     private String lastCard = "";
 
-    DeletedFileReader(ExportClient client, ExportJob job) {
-        this.client = client;
+    DeletedFileReader(ExportJob job) {
         this.job = job;
         this.request = ExportRequest.of(job);
     }
 
     /** Reads the next chunk, which can be empty. Throws a 404 problem if the job has been deleted. */
-    ExportFileReader.Chunk next(SqlSession session) {
+    ExportFileReader.Chunk next(SqlSession session, ExportClient client) {
         if (!new ExportJobTable(session).exists(job.id())) {
             throw ExportService.unknownJob();
         }

@@ -9,6 +9,7 @@ import health.countersign.platform.http.Problems;
 import health.countersign.store.bulk.RemovedResource;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
+import java.time.Instant;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +36,11 @@ public record ExportClient(Caller caller, OrganizationDataVisibility visibility)
             throw Problems.forbidden("A bulk export requires a token with a system scope, such as system/*.rs.");
         }
         return new ExportClient(system, visibility);
+    }
+
+    /** Returns this client for access decisions at a later time. */
+    ExportClient at(Instant time) {
+        return new ExportClient(caller.at(time), visibility);
     }
 
     /** Returns whether every scope can be evaluated for a removed resource, of which only categories are retained. */

@@ -36,7 +36,6 @@ final class ExportFileReader {
     /** Matches a line break and its indentation. JSON strings cannot contain a raw line break. */
     private static final Pattern LINE_BREAK = Pattern.compile("[\\r\\n]\\s*");
 
-    private final ExportClient client;
     private final ExportJob job;
     private final ExportPlan plan;
     private final String type;
@@ -58,8 +57,7 @@ final class ExportFileReader {
      */
     record Chunk(Bytes ndjson, Set<CardId> unaudited, boolean isLast) {}
 
-    ExportFileReader(ExportClient client, ExportJob job, ExportPlan plan, String type) {
-        this.client = client;
+    ExportFileReader(ExportJob job, ExportPlan plan, String type) {
         this.job = job;
         this.plan = plan;
         this.type = type;
@@ -70,7 +68,7 @@ final class ExportFileReader {
     }
 
     /** Reads the next chunk, which can be empty. Throws a 404 problem if the job has been deleted. */
-    Chunk next(SqlSession session) {
+    Chunk next(SqlSession session, ExportClient client) {
         ExportJobTable jobs = new ExportJobTable(session);
         if (!jobs.exists(job.id())) {
             throw ExportService.unknownJob();

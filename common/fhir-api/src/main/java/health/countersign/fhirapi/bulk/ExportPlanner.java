@@ -89,11 +89,12 @@ final class ExportPlanner {
         if (request.since() == ExportRequest.BEGINNING) {
             return Future.succeededFuture();
         }
-        DeletedFileReader reader = new DeletedFileReader(client, job);
-        return SequentialFutures.repeat(() -> store.read(reader::next).map(chunk -> {
-            hasDeletions = chunk.ndjson().array().length > 0;
-            return !hasDeletions && !chunk.isLast();
-        }));
+        DeletedFileReader reader = new DeletedFileReader(job);
+        return SequentialFutures.repeat(() -> store.read(session -> reader.next(session, client))
+                .map(chunk -> {
+                    hasDeletions = chunk.ndjson().array().length > 0;
+                    return !hasDeletions && !chunk.isLast();
+                }));
     }
 
     private Future<Void> save(List<ExportedCard> cards) {

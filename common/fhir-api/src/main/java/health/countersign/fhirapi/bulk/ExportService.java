@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Starts, reports, streams and deletes export jobs. A job is available only to the client that started it. */
@@ -110,7 +111,8 @@ public final class ExportService {
 
     /**
      * Streams a file of a job. The next chunk is read only after the previous one has been written, and each card is
-     * in the audit log before any of its data is written.
+     * in the audit log before any of its data is written. A download can take hours, so access is decided for the
+     * time of each chunk, and not for the time of the request.
      *
      * @param file the last segment of the file's URL
      * @param output writes complete NDJSON lines, and completes when the connection has accepted them
@@ -118,14 +120,15 @@ public final class ExportService {
     public Future<Void> download(ExportClient client, String id, String file, Function<byte[], Future<Void>> output) {
         return find(client, id)
                 .compose(job -> store.read(session -> open(session, client, job, file))
-                        .compose(reader -> SequentialFutures.repeat(() -> store.read(reader)
+                        .compose(reader -> SequentialFutures.repeat(() -> store.read(
+                                        session -> reader.apply(session, client.at(clock.instant())))
                                 .compose(chunk -> audit(client, job, chunk.unaudited())
                                         .compose(
                                                 v -> output.apply(chunk.ndjson().array()))
                                         .map(!chunk.isLast())))));
     }
 
-    private static Function<SqlSession, ExportFileReader.Chunk> open(
+    private static BiFunction<SqlSession, ExportClient, ExportFileReader.Chunk> open(
             SqlSession session, ExportClient client, ExportJob job, String file) {
         ExportPlan plan = job.plan().map(ExportPlan::parse).orElseThrow(Problems::notFound);
         String type = Optional.ofNullable(new ExportManifest(job, plan).files().get(file))
@@ -137,9 +140,7 @@ public final class ExportService {
         } else {
             access.require(type);
         }
-        return isDeleted
-                ? new DeletedFileReader(client, job)::next
-                : new ExportFileReader(client, job, plan, type)::next;
+        return isDeleted ? new DeletedFileReader(job)::next : new ExportFileReader(job, plan, type)::next;
     }
 
     private Future<Void> audit(ExportClient client, ExportJob job, Set<CardId> cards) {

@@ -22,8 +22,10 @@ import health.countersign.store.entry.FhirIdAndSearchIndex;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -70,6 +72,24 @@ class BulkExportContentTest extends BulkExportFixture {
 
         assertThat(export.labels()).containsExactly("ours");
         assertThat(client(B).export("$export?_type=Observation").warnings()).contains("excluded");
+    }
+
+    @Test
+    void appliesAnExclusionThatBeginsAfterTheDownloadWasRequested() {
+        CardId card = open("p1", A, B, CLINIC);
+        write(A, card, observation("theirs", "p1", "exam"));
+        write(B, card, observation("ours", "p1", "exam"));
+        Instant start = Instant.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS);
+        String provision = "\"type\":\"deny\",\"period\":{\"start\":\"%s\"},\"actor\":[%s]"
+                .formatted(start, RestrictionFixtures.actor(B));
+        write(A, card, RestrictionFixtures.consent("later", "active", "OPTIN", provision));
+        Export export = client(B).export("$export?_type=Observation");
+        assertThat(export.labels()).containsExactlyInAnyOrder("theirs", "ours");
+
+        // The offset moves the clock of the download, but not the time at which its request is authenticated.
+        clockOffset = Duration.ofHours(2);
+
+        assertThat(export.labels()).containsExactly("ours");
     }
 
     @Test

@@ -3,12 +3,14 @@ package health.countersign.fhirapi.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.StructureValidator;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.erasure.ErasureFixture;
+import health.countersign.member.erasure.ErasureProposalAndResponseSigner;
 import health.countersign.member.keyrecovery.KeyExchangeFixture;
 import health.countersign.member.restriction.RestrictionFixtures;
 import health.countersign.member.submit.CardHandoverRequestParser;
@@ -16,9 +18,11 @@ import health.countersign.store.ChangeContentEraser;
 import health.countersign.store.bulk.RemovedResource;
 import health.countersign.store.bulk.RemovedResourceLog;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
+import health.countersign.store.erased.ErasureHistoryTable;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -159,6 +163,42 @@ class IncrementalExportTest extends BulkExportFixture {
 
         assertThat(removals(CLINIC, card)).isEmpty();
         assertThat(removals(B, card)).as("the export is not turned on there").isEmpty();
+    }
+
+    @Test
+    void neverNamesAnEntryThatTheOrganizationCouldNotRead() {
+        CardId card = open("p1", A, B, CLINIC);
+        write(A, card, observation("shared", "p1", "exam"));
+        write(A, card, RestrictionFixtures.labeled("R", observation("secret", "p1", "exam")));
+        String since = checkpoint(B);
+        checkpoint(CLINIC);
+
+        write(A, card, RestrictionFixtures.exclusion("active", B));
+        assertThat(deleted(client(B), ALL, since))
+                .contains(reference(card, "shared"))
+                .doesNotContain(reference(card, "secret"));
+        ErasureFixture.erase(consortium, card, Section.MEDICAL);
+
+        assertThat(deleted(client(B), ALL, since)).doesNotContain(reference(card, "secret"));
+        assertThat(deleted(client(CLINIC), ALL, since)).containsExactly(reference(card, "shared"));
+    }
+
+    @Test
+    void replayedErasureRetainsNoIds() {
+        CardId card = open("p1");
+        checkpoint(A);
+        ProposalSubmitted erasure = InMemoryConsortium.MemberNode.decode(
+                hospital.write(session -> new ErasureProposalAndResponseSigner(hospital.self(), session)
+                        .propose(card, Section.IDENTITY, InMemoryConsortium.NOW)));
+        // During a rebuild, the history beside the audit log already has the erasure.
+        hospital.run(session -> new ErasureHistoryTable(session)
+                .add(card, erasure.proposal().id().hex(), Set.of(Section.IDENTITY), 1));
+
+        consortium.deliver(erasure);
+        consortium.commit(erasure);
+
+        assertThat(hospital.names(card)).isEmpty();
+        assertThat(removals(A, card)).isEmpty();
     }
 
     @Test

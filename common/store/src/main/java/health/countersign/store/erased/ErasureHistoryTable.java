@@ -22,7 +22,7 @@ public record ErasureHistoryTable(SqlSession session) {
 
     /** Stores an erasure. Returns false, and changes nothing, if it is already stored. */
     public boolean add(CardId card, String erasure, Collection<Section> sections, long at) {
-        if (session.exists("SELECT 1 FROM erasure_history WHERE card = ? AND erasure = ?", card.value(), erasure)) {
+        if (contains(card, erasure)) {
             return false;
         }
         session.updateAuditLog(
@@ -31,6 +31,11 @@ public record ErasureHistoryTable(SqlSession session) {
                         .map(section -> new Object[] {card.value(), erasure, section.wire(), at})
                         .toList());
         return true;
+    }
+
+    /** Returns whether this organization has carried out an erasure, possibly before its read model was rebuilt. */
+    public boolean contains(CardId card, String erasure) {
+        return session.exists("SELECT 1 FROM erasure_history WHERE card = ? AND erasure = ?", card.value(), erasure);
     }
 
     public List<ErasedSection> of(CardId card) {
