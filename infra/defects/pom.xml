@@ -38,6 +38,11 @@
       <artifactId>countersign-notification</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-lab</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The tests that must catch the planted defects, and their dependencies. -->
     <dependency>
       <groupId>health.countersign</groupId>
@@ -84,6 +89,24 @@
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-processes</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-platform</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-lab</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -9,10 +9,13 @@ import health.countersign.ledger.Ledger;
 import health.countersign.ledger.LedgerException.LedgerRefused;
 import health.countersign.ledger.Transaction;
 import health.countersign.store.ledger.LaneHeadTable;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import net.bytebuddy.asm.Advice.Argument;
@@ -62,6 +65,38 @@ final class DefectAdvice {
         static void exit(@Return(readOnly = false) List<?> listed) {
             HitCounter.hit();
             listed = List.of();
+        }
+    }
+
+    static final class ReturnsEmptySet {
+        @OnMethodExit
+        static void exit(@Return(readOnly = false) Set<?> found) {
+            HitCounter.hit();
+            found = Set.of();
+        }
+    }
+
+    static final class ReturnsEmptyMap {
+        @OnMethodExit
+        static void exit(@Return(readOnly = false) Map<?, ?> found) {
+            HitCounter.hit();
+            found = Map.of();
+        }
+    }
+
+    static final class EmptiesEachResult {
+        @OnMethodExit
+        static void exit(@Return(readOnly = false) List<?> results) {
+            HitCounter.hit();
+            results = Collections.nCopies(results.size(), Optional.empty());
+        }
+    }
+
+    static final class CompletesWithEmptySet {
+        @OnMethodExit
+        static void exit(@Return(readOnly = false) Future<?> found) {
+            HitCounter.hit();
+            found = found.map(Set.of());
         }
     }
 

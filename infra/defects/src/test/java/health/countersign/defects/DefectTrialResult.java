@@ -13,7 +13,7 @@ import org.awaitility.core.ConditionTimeoutException;
 record DefectTrialResult(NestedTestResult baseline, NestedTestResult withDefect, int hits) {
     static DefectTrialResult of(Defect defect, String test) throws ClassNotFoundException, IOException {
         NestedTestResult baseline = NestedTestResult.of(test);
-        try (InjectedDefect injectedDefect = InjectedDefect.inject(defect)) {
+        try (InjectedDefect injectedDefect = InjectedDefect.inject(defect.target(), defect.advice())) {
             NestedTestResult withDefect = NestedTestResult.of(test);
             return new DefectTrialResult(baseline, withDefect, injectedDefect.hits());
         }

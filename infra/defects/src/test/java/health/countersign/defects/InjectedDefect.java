@@ -25,10 +25,15 @@ final class InjectedDefect implements AutoCloseable {
         this.reloading = reloading;
     }
 
-    /** Injects the defect by redefining its target method. */
-    static InjectedDefect inject(Defect defect) throws ClassNotFoundException {
+    /**
+     * Injects a defect by redefining a method.
+     *
+     * @param target the method, as {@code package.Class#method(ParameterTypes)} relative to the root package
+     * @param advice the class that changes the method's behavior
+     */
+    static InjectedDefect inject(String target, Class<?> advice) throws ClassNotFoundException {
         ByteBuddyAgent.install();
-        String[] parts = defect.target().split("#", 2);
+        String[] parts = target.split("#", 2);
         Class<?> type = Class.forName(ROOT_PACKAGE + parts[0]);
         ElementMatcher<MethodDescription> method = each -> signature(each).equals(parts[1]);
         if (TypeDescription.ForLoadedType.of(type)
@@ -36,15 +41,13 @@ final class InjectedDefect implements AutoCloseable {
                         .filter(method)
                         .size()
                 != 1) {
-            throw new IllegalArgumentException(defect.target() + " is not there");
+            throw new IllegalArgumentException(target + " is not there");
         }
         ClassReloadingStrategy reloading = ClassReloadingStrategy.fromInstalledAgent();
         // Stop Byte Buddy from adding helper methods, which the JVM does not allow when a loaded class is redefined.
         ByteBuddy rewriting = new ByteBuddy().with(Implementation.Context.Disabled.Factory.INSTANCE);
-        try (DynamicType.Unloaded<?> rewritten = rewriting
-                .redefine(type)
-                .visit(Advice.to(defect.advice()).on(method))
-                .make()) {
+        try (DynamicType.Unloaded<?> rewritten =
+                rewriting.redefine(type).visit(Advice.to(advice).on(method)).make()) {
             rewritten.load(type.getClassLoader(), reloading);
         }
         HitCounter.reset();

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("campaign")
 class PlantedDefectsTest {
     private static final Path README = Path.of("README.md");
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Z0-9_]+)` \\| (.+) \\| `(.+)` \\|$");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Z0-9_]+)` \\| ([^|]+) \\| `([^|]+)` \\|$");
 
     @ParameterizedTest(name = "{0}")
     @EnumSource

@@ -13,43 +13,26 @@ import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.proof.CliPackVerifier;
 import health.countersign.app.proof.IndependentVerifier;
 import health.countersign.app.proof.IndependentVerifier.VerifierOutput;
-import health.countersign.consortium.keys.PrivateWrappingKey;
-import health.countersign.consortium.keys.SectionKeySet;
-import health.countersign.domain.Base64Url;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Event;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Wrap;
 import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.leak.CanaryScanner;
+import health.countersign.lab.leak.OrganizationKeys;
+import health.countersign.lab.leak.SqliteFile;
 import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
-import health.countersign.platform.log.EventCodec;
-import health.countersign.platform.log.LogContents;
-import health.countersign.platform.log.Topic;
 import health.countersign.processes.Eventually;
-import health.countersign.store.content.SectionKeyContentCipher;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -69,9 +52,6 @@ class RestrictedCardIT {
     private static final String EARLIER = "kanarieearlierqzj";
     private static final String RESTRICTED = "kanarierestrictedqzj";
     private static final String LATER = "kanarielaterqzj";
-    private static final String STORED_KEYS = "SELECT secret FROM restricted_keys"
-            + " UNION SELECT section_key FROM section_keys UNION SELECT index_key FROM section_keys";
-    private static final Pattern WRAPPING_KEY = Pattern.compile("\"algorithm\":\"X25519\",\"private\":\"([\\w-]+)\"");
 
     @TempDir
     private Path directory;
@@ -144,72 +124,21 @@ class RestrictedCardIT {
                 .isNotEmpty();
 
         List<Bytes> protecting = secrets.stream().map(Bytes::of).toList();
-        assertThat(unwrappedKeys(HOSPITAL)).containsAll(protecting);
-        assertThat(unwrappedKeys(EXCLUDED)).isNotEmpty().doesNotContainAnyElementsOf(protecting);
-        assertThat(canariesDecryptableBy(HOSPITAL)).containsExactly(EARLIER, RESTRICTED, LATER);
-        assertThat(canariesDecryptableBy(EXCLUDED)).containsExactly(EARLIER);
+        List<Event> events =
+                OrganizationKeys.events(consortium.running().kafka().common());
+        OrganizationKeys author = new OrganizationKeys(files, HOSPITAL, events);
+        OrganizationKeys excluded = new OrganizationKeys(files, EXCLUDED, events);
+        assertThat(author.all()).containsAll(protecting);
+        assertThat(excluded.all()).isNotEmpty().doesNotContainAnyElementsOf(protecting);
+        assertThat(canaries(author.decrypt(events))).containsExactlyInAnyOrder(EARLIER, RESTRICTED, LATER);
+        assertThat(canaries(excluded.decrypt(events))).containsExactly(EARLIER);
     }
 
-    /** Tries each content key that an organization can derive on each change in Kafka, and returns the canaries. */
-    private List<String> canariesDecryptableBy(OrganizationId organization) throws IOException, SQLException {
-        Set<Bytes> keys = new HashSet<>(unwrappedKeys(organization));
-        column(organization, STORED_KEYS).forEach(key -> keys.add(Bytes.of(key)));
-        List<byte[]> contentKeys = new ArrayList<>();
-        for (Bytes key : keys) {
-            SectionKeySet section = new SectionKeySet(key, key);
-            contentKeys.add(section.contentKey(Optional.empty()));
-            keys.forEach(restricted -> contentKeys.add(section.contentKey(Optional.of(restricted))));
-        }
-        List<byte[]> contents = new ArrayList<>();
-        for (Event event : events()) {
-            if (event instanceof Event.ProposalSubmitted change) {
-                contentKeys.forEach(key -> SectionKeyContentCipher.decrypt(
-                                key, change.proposal().header(), change.ciphertext())
-                        .ifPresent(contents::add));
-            }
-        }
-        return Stream.of(EARLIER, RESTRICTED, LATER)
-                .filter(canary -> contents.stream()
-                        .map(new CanaryScanner(List.of(canary))::find)
-                        .anyMatch(Optional::isPresent))
-                .toList();
-    }
-
-    /** Returns the keys that an organization's private keys can decrypt, among all wraps in Kafka. */
-    private Set<Bytes> unwrappedKeys(OrganizationId organization) throws IOException {
-        List<PrivateWrappingKey> privateKeys = new ArrayList<>();
-        try (Stream<Path> keyFiles = Files.list(files.keys(organization))) {
-            for (Path file : keyFiles.toList()) {
-                WRAPPING_KEY
-                        .matcher(Files.readString(file, ISO_8859_1))
-                        .results()
-                        .forEach(found -> privateKeys.add(PrivateWrappingKey.of(Base64Url.decode(found.group(1)))));
-            }
-        }
-        return events().stream()
-                .flatMap(RestrictedCardIT::wraps)
-                .flatMap(wrap -> privateKeys.stream().flatMap(key -> key.unwrap(wrap).stream()))
-                .map(Bytes::of)
+    private static Set<String> canaries(List<byte[]> contents) {
+        CanaryScanner scanner = new CanaryScanner(List.of(EARLIER, RESTRICTED, LATER));
+        return contents.stream()
+                .flatMap(content -> scanner.findAll(content).stream())
                 .collect(Collectors.toSet());
-    }
-
-    private List<Event> events() {
-        return LogContents.records(
-                        consortium.running().kafka().common(),
-                        Set.of(Topic.PROPOSALS.wire(), Topic.KEYS.wire())::contains)
-                .stream()
-                .flatMap(record -> EventCodec.decode(record.value()).stream())
-                .toList();
-    }
-
-    private static Stream<Wrap> wraps(Event event) {
-        if (event instanceof Event.KeysGiven given) {
-            return Stream.of(given.index(), given.section());
-        }
-        if (event instanceof Event.RestrictedKeyGiven given) {
-            return Stream.of(given.key());
-        }
-        return event instanceof Event.ProposalSubmitted submitted ? submitted.wraps().stream() : Stream.empty();
     }
 
     private void assertBothVerifiersAcceptPack() throws Exception {
@@ -231,18 +160,8 @@ class RestrictedCardIT {
         assertThat(new CanaryScanner(List.of(RESTRICTED)).find(exported)).isEmpty();
     }
 
-    private List<byte[]> column(OrganizationId organization, String sql) throws SQLException {
-        String url =
-                "jdbc:sqlite:file:%s?mode=ro".formatted(files.view(organization).resolve("view.db"));
-        List<byte[]> values = new ArrayList<>();
-        try (Connection connection = DriverManager.getConnection(url);
-                PreparedStatement query = connection.prepareStatement(sql);
-                ResultSet rows = query.executeQuery()) {
-            while (rows.next()) {
-                values.add(rows.getBytes(1));
-            }
-        }
-        return values;
+    private List<byte[]> column(OrganizationId organization, String sql) {
+        return new SqliteFile(files.view(organization).resolve("view.db")).blobs(sql);
     }
 
     private JsonObject note(String text) {

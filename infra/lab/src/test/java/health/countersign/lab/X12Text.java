@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** Reads and writes X12 as an office's or a payer's own software would, without the gateway's parser. */
-final class X12Text {
+public final class X12Text {
     private static final AtomicInteger CONTROL_NUMBERS = new AtomicInteger(1_000);
     private static final Map<String, List<String>> GROUPS_AND_GUIDES = Map.of(
             "837", List.of("HC", "005010X222A1"),
@@ -18,7 +18,7 @@ final class X12Text {
     private X12Text() {}
 
     /** Returns an interchange with one transaction set, and a new control number. */
-    static String interchange(String type, String segments) {
+    public static String interchange(String type, String segments) {
         List<String> names = GROUPS_AND_GUIDES.get(type);
         String body = segments.replace("\n", "");
         return """
@@ -38,7 +38,7 @@ final class X12Text {
     }
 
     /** Returns an 835 for the given CLP loops and PLB segments. */
-    static String remittance(String check, BigDecimal amount, String npi, String claims) {
+    public static String remittance(String check, BigDecimal amount, String npi, String claims) {
         return interchange(
                 "835", """
                 BPR*%s************20260321~TRN*1*%s*1391000001~N1*PR*PRAIRIE MUTUAL~N3*1 STATE ST~N4*MADISON*WI*53703~

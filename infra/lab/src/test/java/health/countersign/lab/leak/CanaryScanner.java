@@ -10,14 +10,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -32,10 +35,17 @@ import java.util.zip.InflaterInputStream;
 public final class CanaryScanner {
     private static final int PREFIX_BYTES = Long.BYTES;
     private static final int MAX_INFLATED_BYTES = 4 * 1024 * 1024;
+    private static final int MAX_LAYERS = 4;
+    /** More than the length of a hash or a signature, which are frequent and hold nothing. */
+    private static final int MIN_BASE64_CHARACTERS = 90;
+
+    private static final int FILTER_BITS = 20;
 
     private record Pattern(String canary, ByteBuffer bytes) {}
 
     private final Map<Long, Set<Pattern>> patterns = new HashMap<>();
+    /** Rules out most positions without a lookup in {@link #patterns}. */
+    private final BitSet prefixFilter = new BitSet();
 
     /**
      * Creates a scanner for the given marker strings.
@@ -68,8 +78,9 @@ public final class CanaryScanner {
     }
 
     private void add(String canary, byte[] bytes) {
-        patterns.computeIfAbsent(ByteBuffer.wrap(bytes).getLong(), key -> new HashSet<>(1))
-                .add(new Pattern(canary, ByteBuffer.wrap(bytes)));
+        long prefix = ByteBuffer.wrap(bytes).getLong();
+        prefixFilter.set(filterIndex(prefix));
+        patterns.computeIfAbsent(prefix, key -> new HashSet<>(1)).add(new Pattern(canary, ByteBuffer.wrap(bytes)));
     }
 
     /**
@@ -94,16 +105,58 @@ public final class CanaryScanner {
         return Arrays.copyOfRange(text, (before * 8 + 5) / 6, shifted.length * 8 / 6);
     }
 
-    /** Returns the first canary found in the bytes. */
+    /** Returns a canary that the bytes contain. */
     public Optional<String> find(byte[] bytes) {
-        return findUncompressed(bytes).or(() -> findCompressed(bytes));
+        Set<String> found = new LinkedHashSet<>();
+        searchUndecoded(bytes, found);
+        forEachInflated(bytes, inflated -> searchUndecoded(inflated, found));
+        return found.stream().findFirst();
     }
 
     /**
-     * Decompresses and searches the data at every offset that looks like the start of a gzip or zlib stream. If no
-     * stream actually starts at such an offset, decompression fails immediately.
+     * Returns all canaries in the bytes. Unlike {@link #find}, this method also unpacks encodings that are nested in
+     * any order, such as a Base64 attachment in compressed content in a Base64 field.
      */
-    private Optional<String> findCompressed(byte[] bytes) {
+    public Set<String> findAll(byte[] bytes) {
+        Set<String> found = new TreeSet<>();
+        searchLayers(bytes, MAX_LAYERS, found);
+        return found;
+    }
+
+    private void searchLayers(byte[] bytes, int layers, Set<String> found) {
+        searchUndecoded(bytes, found);
+        if (layers > 0) {
+            forEachInflated(bytes, inflated -> searchLayers(inflated, layers - 1, found));
+            forEachBase64Value(bytes, decoded -> searchLayers(decoded, layers - 1, found));
+        }
+    }
+
+    /** Decodes each run of Base64 characters that is long enough to hold a nested encoding. */
+    private static void forEachBase64Value(byte[] bytes, Consumer<byte[]> action) {
+        int start = 0;
+        for (int end = 0; end <= bytes.length; end++) {
+            if (end < bytes.length && isBase64(bytes[end])) {
+                continue;
+            }
+            int length = end - start;
+            if (length >= MIN_BASE64_CHARACTERS) {
+                String text =
+                        new String(bytes, start, length % 4 == 1 ? length - 1 : length, StandardCharsets.US_ASCII);
+                action.accept(Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/')));
+            }
+            start = end + 1;
+        }
+    }
+
+    private static boolean isBase64(byte character) {
+        return character > 0 && (Character.isLetterOrDigit(character) || "+/-_".indexOf(character) >= 0);
+    }
+
+    /**
+     * Decompresses the data at every offset that looks like the start of a gzip or zlib stream. If no stream actually
+     * starts at such an offset, decompression fails immediately.
+     */
+    private static void forEachInflated(byte[] bytes, Consumer<byte[]> action) {
         for (int offset = 0; offset + 2 < bytes.length; offset++) {
             boolean gzip = bytes[offset] == 0x1f
                     && (bytes[offset + 1] & 0xff) == 0x8b
@@ -111,13 +164,9 @@ public final class CanaryScanner {
             boolean zlib =
                     bytes[offset] == 0x78 && ((bytes[offset] << Byte.SIZE) | (bytes[offset + 1] & 0xff)) % 31 == 0;
             if (gzip || zlib) {
-                Optional<String> found = findUncompressed(inflate(bytes, offset, gzip));
-                if (found.isPresent()) {
-                    return found;
-                }
+                action.accept(inflate(bytes, offset, gzip));
             }
         }
-        return Optional.empty();
     }
 
     /**
@@ -137,28 +186,26 @@ public final class CanaryScanner {
         return inflated.toByteArray();
     }
 
-    private Optional<String> findUncompressed(byte[] bytes) {
-        if (bytes.length < PREFIX_BYTES) {
-            return Optional.empty();
-        }
-        long key = ByteBuffer.wrap(bytes).getLong();
-        for (int end = PREFIX_BYTES; ; end++) {
-            Set<Pattern> candidates = patterns.get(key);
+    private void searchUndecoded(byte[] bytes, Set<String> found) {
+        long key = 0;
+        for (int end = 1; end <= bytes.length; end++) {
+            key = (key << Byte.SIZE) | (bytes[end - 1] & 0xff);
             int start = end - PREFIX_BYTES;
-            if (candidates != null) {
-                for (Pattern each : candidates) {
-                    int length = each.bytes().remaining();
-                    if (start + length <= bytes.length
-                            && ByteBuffer.wrap(bytes, start, length).equals(each.bytes())) {
-                        return Optional.of(each.canary());
-                    }
+            if (start < 0 || !prefixFilter.get(filterIndex(key))) {
+                continue;
+            }
+            for (Pattern each : patterns.getOrDefault(key, Set.of())) {
+                int length = each.bytes().remaining();
+                if (start + length <= bytes.length
+                        && ByteBuffer.wrap(bytes, start, length).equals(each.bytes())) {
+                    found.add(each.canary());
                 }
             }
-            if (end == bytes.length) {
-                return Optional.empty();
-            }
-            key = (key << Byte.SIZE) | (bytes[end] & 0xff);
         }
+    }
+
+    private static int filterIndex(long prefix) {
+        return (int) ((prefix * 0x9e3779b97f4a7c15L) >>> (Long.SIZE - FILTER_BITS));
     }
 
     /** Returns the files under a directory that contain a canary. */

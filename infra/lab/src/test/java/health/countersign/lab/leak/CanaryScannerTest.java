@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,19 @@ class CanaryScannerTest {
                 .contains("Kanarie00002qzj");
         assertThat(scanner.find(compressed(prefix, text, DeflaterOutputStream::new)))
                 .contains("Kanarie00002qzj");
+    }
+
+    @Test
+    void findsAllCanariesInNestedEncodings() throws IOException {
+        String noise = new Random(1).ints(100).boxed().toList().toString();
+        String attachment =
+                Base64.getEncoder().encodeToString((noise + "Kanarie00002qzj").getBytes(StandardCharsets.UTF_8));
+        byte[] content = compressed("", attachment.getBytes(StandardCharsets.UTF_8), DeflaterOutputStream::new);
+        String response = "{\"name\":\"Kanarie00001qzj\",\"content\":\"%s\"}"
+                .formatted(Base64.getUrlEncoder().encodeToString(content));
+
+        assertThat(scanner.findAll(response.getBytes(StandardCharsets.UTF_8)))
+                .containsExactly("Kanarie00001qzj", "Kanarie00002qzj");
     }
 
     @Test

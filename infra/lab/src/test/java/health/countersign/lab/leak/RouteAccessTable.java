@@ -1,26 +1,22 @@
 package health.countersign.lab.leak;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads {@code route-access.txt}, which lists the kinds of tokens that each route of each service accepts. */
-final class RouteAccessTable {
+public final class RouteAccessTable {
 
     /** A service with an HTTP API. */
-    enum Service {
+    public enum Service {
         ORGANIZATION,
         NOTIFICATION,
         GATEWAY
     }
 
     /** The kinds of access tokens that a route can accept. {@code route-access.txt} describes each kind. */
-    enum Token {
+    public enum Token {
         ANYBODY,
         UNSCOPED,
         READ,
@@ -34,12 +30,12 @@ final class RouteAccessTable {
     }
 
     /** A route, and the kinds of tokens that {@code route-access.txt} lists as accepted for it. */
-    record Row(Service service, String method, String path, Set<Token> listed) {
-        String route() {
+    public record Row(Service service, String method, String path, Set<Token> listed) {
+        public String route() {
             return method + " " + path;
         }
 
-        boolean admits(Token token) {
+        public boolean admits(Token token) {
             return listed.contains(token)
                     || listed.contains(Token.ANYBODY)
                     || (token == Token.WEBHOOKS && listed.contains(Token.READ));
@@ -48,14 +44,10 @@ final class RouteAccessTable {
 
     private RouteAccessTable() {}
 
-    static List<Row> rows() throws IOException {
-        try (InputStream file = RouteAccessTable.class.getResourceAsStream("route-access.txt")) {
-            return new String(file.readAllBytes(), UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> row(List.of(line.split(" +", -1))))
-                    .toList();
-        }
+    public static List<Row> rows() {
+        return ResourceTable.rows(RouteAccessTable.class, "route-access.txt").stream()
+                .map(RouteAccessTable::row)
+                .toList();
     }
 
     private static Row row(List<String> columns) {

@@ -81,7 +81,7 @@ class RouteAccessTableTest {
     }
 
     @Test
-    void gatewayHasOneRowForEachRouteOfItsRouter(Vertx vertx) throws IOException {
+    void gatewayHasOneRowForEachRouteOfItsRouter(Vertx vertx) {
         Router router = Router.router(vertx);
         new MessagesApi(null, null, null, null, null, null).mount(router);
         new ClaimAndRemittanceApi(null, null).mount(router);
@@ -152,7 +152,7 @@ class RouteAccessTableTest {
         return router;
     }
 
-    private static List<String> routes(Service service) throws IOException {
+    private static List<String> routes(Service service) {
         return RouteAccessTable.rows().stream()
                 .filter(row -> row.service() == service)
                 .map(Row::route)

@@ -7,9 +7,11 @@ import health.countersign.ledger.Transaction;
 import health.countersign.platform.log.LogContents;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -19,13 +21,17 @@ public final class SharedDataScanner {
 
     /** Returns the names of the Kafka topics in which a record contains a canary (a unique marker value). */
     public static Set<String> inTopics(CanaryScanner scanner, String kafka) {
+        Set<String> found = new HashSet<>();
+        visitTopics(kafka, (topic, bytes) -> scanner.find(bytes).ifPresent(canary -> found.add(topic)));
+        return found;
+    }
+
+    /** Passes the key, the value and the headers of each Kafka record to the visitor, with the name of its topic. */
+    public static void visitTopics(String kafka, BiConsumer<String, byte[]> visitor) {
         var records = LogContents.records(Map.of("bootstrap.servers", kafka), topic -> true);
         assertThat(records).isNotEmpty();
-        return records.stream()
-                .filter(record -> parts(record)
-                        .anyMatch(bytes -> bytes != null && scanner.find(bytes).isPresent()))
-                .map(ConsumerRecord::topic)
-                .collect(Collectors.toSet());
+        records.forEach(record ->
+                parts(record).filter(Objects::nonNull).forEach(bytes -> visitor.accept(record.topic(), bytes)));
     }
 
     private static Stream<byte[]> parts(ConsumerRecord<byte[], byte[]> record) {
@@ -36,13 +42,16 @@ public final class SharedDataScanner {
     /** Returns the ids of the ledger transactions that contain a canary (a unique marker value). */
     public static Set<String> onLedger(CanaryScanner scanner, Ledger ledger) {
         Set<String> found = new HashSet<>();
+        visitLedger(ledger, tx -> scanner.find(tx.bytes()).ifPresent(canary -> found.add(tx.id())));
+        return found;
+    }
+
+    /** Passes each transaction of the ledger to the visitor. */
+    public static void visitLedger(Ledger ledger, Consumer<Transaction> visitor) {
         Optional<Ledger.Block> block = ledger.block(1).await();
         for (long height = 2; block.isPresent(); height++) {
-            for (Transaction tx : block.get().transactions()) {
-                scanner.find(tx.bytes()).ifPresent(canary -> found.add(tx.id()));
-            }
+            block.get().transactions().forEach(visitor);
             block = ledger.block(height).await();
         }
-        return found;
     }
 }

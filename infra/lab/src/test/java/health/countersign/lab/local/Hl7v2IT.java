@@ -17,7 +17,6 @@ import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.lab.leak.RouteAccessCheck;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetAddress;
@@ -30,7 +29,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,39 +42,24 @@ class Hl7v2IT {
     private static final OrganizationId OTHER = new OrganizationId("hospital-b");
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String ORDER = "OBR|1|P1|F1|24323-8^Panel^LN|||20261222073000";
-    private static final List<String> WARD_MESSAGES = new CopyOnWriteArrayList<>();
 
     private static Vertx vertx;
+    private static MllpReceiver ward;
     private static LocalConsortium consortium;
     private static LocalGatewayRunner gateways;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
         vertx = Vertx.vertx();
-        int ward = vertx.createNetServer()
-                .connectHandler(Hl7v2IT::acknowledge)
-                .listen(0, "127.0.0.1")
-                .await()
-                .actualPort();
+        ward = new MllpReceiver(vertx);
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         consortium = ConsortiumFixtures.startLocal(
                 files, FoundingTerms.localExample().withLanes(1));
         Path feed = Files.writeString(
                 directory.resolve("feed.yaml"),
-                "feeds: {ward: {host: 127.0.0.1, port: %d, events: '%s', audience: countersign}}"
-                        .formatted(ward, consortium.addresses().notification()));
+                ward.feedSetting(consortium.addresses().notification()));
         gateways = new LocalGatewayRunner(files, false, Optional.of(feed));
         gateways.start(List.of(SENDER.value(), OTHER.value()));
-    }
-
-    private static void acknowledge(NetSocket socket) {
-        MllpFrameDecoder frames = new MllpFrameDecoder(1_000_000);
-        socket.handler(bytes -> frames.read(bytes).forEach(frame -> {
-            String message = frame.content().toString(UTF_8);
-            WARD_MESSAGES.add(message);
-            socket.write(MllpFrameDecoder.encode(
-                    Buffer.buffer("MSH|^~\\&|||||||ACK|1|P|2.5.1\rMSA|AA|" + message.split("\\|", -1)[9])));
-        }));
     }
 
     @AfterAll
@@ -136,7 +119,7 @@ class Hl7v2IT {
                     assertThat(result.path("status").asText()).isEqualTo("corrected");
                     assertThat(result.at("/valueQuantity/value").decimalValue()).isEqualTo(new BigDecimal("4.90"));
                 }));
-        eventually(() -> assertThat(WARD_MESSAGES)
+        eventually(() -> assertThat(ward.messages())
                 .anyMatch(message ->
                         message.matches("(?s).*\\|hospital-a\\|.*ORU.*PID\\|1\\|\\|1\\^.*\\|4\\.90\\|mmol/L\\|+C.*")));
         for (URI api : List.of(consortium.addresses().services().get(SENDER), gateways.api(SENDER))) {
@@ -168,8 +151,8 @@ class Hl7v2IT {
         assertThat(all("2", "Appointment", "status")).containsExactly("cancelled");
         assertThat(all("2", "DocumentReference", "docStatus")).containsExactly("final");
         assertThat(resources("2", "Condition")).hasSize(1);
-        eventually(
-                () -> assertThat(String.join("", WARD_MESSAGES)).containsSubsequence("ADT^A01", "MDM^T02", "ADT^A03"));
+        eventually(() ->
+                assertThat(String.join("", ward.messages())).containsSubsequence("ADT^A01", "MDM^T02", "ADT^A03"));
     }
 
     @Test
@@ -179,7 +162,7 @@ class Hl7v2IT {
 
         eventually(() -> assertThat(resources("3", "Observation")).hasSize(1));
         assertThat(resources("3", "Patient")).hasSize(2);
-        eventually(() -> assertThat(WARD_MESSAGES)
+        eventually(() -> assertThat(ward.messages())
                 .anyMatch(message -> message.matches("(?s).*ADT\\^A40.*PID\\|1\\|\\|3\\^.*MRG\\|4\\^.*")));
 
         send("M3", "ADT^A37", "3", "PID|2||4^^^&2.999.1&ISO^MR");
@@ -196,7 +179,7 @@ class Hl7v2IT {
         send("W3", "ORU^R01", "5", order, "OBX|1|NM|2823-3^Potassium^LN||7.7|mmol/L|||||F", sodium);
         send("W4", "ORU^R01", "5", order, "OBX|1|NM|2823-3^Potassium^LN||3.7|mmol/L|||||C", sodium);
 
-        eventually(() -> assertThat(WARD_MESSAGES)
+        eventually(() -> assertThat(ward.messages())
                 .filteredOn(message -> message.contains("PID|1||5^") && !message.contains("ADT^A31"))
                 .satisfiesExactly(
                         admission -> assertThat(admission).contains("ADT^A01"),

@@ -3,11 +3,12 @@ package health.countersign.lab.years;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.consortium.keys.PrivateWrappingKey;
-import health.countersign.domain.Base64Url;
 import health.countersign.domain.Event;
 import health.countersign.domain.Section;
 import health.countersign.domain.Wrap;
 import health.countersign.lab.leak.CanaryScanner;
+import health.countersign.lab.leak.LiveFiles;
+import health.countersign.lab.leak.OrganizationKeys;
 import health.countersign.lab.run.LabProgramKind;
 import health.countersign.lab.years.MemberApiDriver.Card;
 import health.countersign.platform.log.EventCodec;
@@ -16,14 +17,8 @@ import health.countersign.platform.log.Topic;
 import health.countersign.platform.settings.Settings;
 import health.countersign.server.MemberSettings;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -35,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +37,6 @@ import java.util.stream.Stream;
  * running consortium.
  */
 final class ErasureResidueScanner {
-    private static final Pattern WRAPPING_KEY = Pattern.compile("\"algorithm\":\"X25519\",\"private\":\"([\\w-]+)\"");
     private static final long MAX_KEY_FILE_BYTES = 100_000;
     private static final byte[] ZEROS = new byte[4096];
 
@@ -90,9 +83,9 @@ final class ErasureResidueScanner {
      * consortium's directory.
      */
     List<Path> files(String folder, CanaryScanner... scanners) throws IOException {
-        return all(consortium.path(folder), Long.MAX_VALUE).stream()
+        return LiveFiles.list(consortium.path(folder), Long.MAX_VALUE).stream()
                 .filter(file -> {
-                    byte[] bytes = trimZeros(read(file));
+                    byte[] bytes = trimZeros(LiveFiles.read(file));
                     return Stream.of(scanners)
                             .anyMatch(scanner -> scanner.find(bytes).isPresent());
                 })
@@ -114,16 +107,9 @@ final class ErasureResidueScanner {
      */
     List<Wrap> wraps() {
         return events().stream()
-                .flatMap(ErasureResidueScanner::wraps)
+                .flatMap(OrganizationKeys::wraps)
                 .filter(wrap -> wrap.card().value().equals(card.id()) && wrap.section() == Section.MEDICAL)
                 .toList();
-    }
-
-    private static Stream<Wrap> wraps(Event event) {
-        if (event instanceof Event.KeysGiven given) {
-            return Stream.of(given.index(), given.section());
-        }
-        return event instanceof Event.ProposalSubmitted submitted ? submitted.wraps().stream() : Stream.empty();
     }
 
     /**
@@ -131,11 +117,8 @@ final class ErasureResidueScanner {
      * found in the consortium's files.
      */
     List<Wrap> decryptable(List<Wrap> wraps) throws IOException {
-        List<PrivateWrappingKey> keys = all(consortium.path(""), MAX_KEY_FILE_BYTES).stream()
-                .flatMap(file -> WRAPPING_KEY
-                        .matcher(new String(read(file), StandardCharsets.ISO_8859_1))
-                        .results())
-                .map(found -> PrivateWrappingKey.of(Base64Url.decode(found.group(1))))
+        List<PrivateWrappingKey> keys = LiveFiles.list(consortium.path(""), MAX_KEY_FILE_BYTES).stream()
+                .flatMap(file -> OrganizationKeys.privateKeys(LiveFiles.read(file)).stream())
                 .toList();
         assertThat(keys).as("wrapping keys to try").isNotEmpty();
         return wraps.stream()
@@ -157,38 +140,5 @@ final class ErasureResidueScanner {
         return record != null && new String(record, StandardCharsets.UTF_8).contains(card.id())
                 ? EventCodec.decode(record)
                 : List.of();
-    }
-
-    private static List<Path> all(Path folder, long maxBytes) throws IOException {
-        List<Path> files = new ArrayList<>();
-        Files.walkFileTree(folder, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (attributes.isRegularFile() && attributes.size() <= maxBytes) {
-                    files.add(file);
-                }
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                if (failure instanceof NoSuchFileException) {
-                    return FileVisitResult.CONTINUE;
-                }
-                throw failure;
-            }
-        });
-        return files;
-    }
-
-    /** Returns the content of a file, or an empty array if a running program has deleted the file in the meantime. */
-    private static byte[] read(Path file) {
-        try {
-            return Files.readAllBytes(file);
-        } catch (NoSuchFileException removed) {
-            return new byte[0];
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -1,0 +1,57 @@
+package health.countersign.lab.canary;
+
+import health.countersign.domain.Bytes;
+import health.countersign.store.content.AttachmentReference;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * The keys of all attachment files that any organization has ever stored. An organization must not have the file of a
+ * withheld or erased entry, even if it lacks the key. Thread-safe.
+ */
+final class AttachmentKeys {
+    private static final int CHUNK_BYTES = 192 * 1024 + 16;
+
+    private final Map<String, Bytes> keys = new ConcurrentHashMap<>();
+
+    /** Remembers the keys in a stored resource. */
+    void collect(byte[] resource) {
+        AttachmentReference.findAll(resource)
+                .forEach(field -> keys.put(
+                        field.attachment().file().hex(), field.attachment().key()));
+    }
+
+    Set<String> files() {
+        return Set.copyOf(keys.keySet());
+    }
+
+    /** Returns the plaintext of a file, or the unchanged bytes if the name is not that of an attachment file. */
+    byte[] decrypt(String name, byte[] file) {
+        if (!keys.containsKey(name)) {
+            return file;
+        }
+        ByteArrayOutputStream plain = new ByteArrayOutputStream();
+        try {
+            for (int start = 0; start < file.length; start += CHUNK_BYTES) {
+                byte[] iv =
+                        ByteBuffer.allocate(12).putInt(8, start / CHUNK_BYTES).array();
+                Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+                cipher.init(
+                        Cipher.DECRYPT_MODE,
+                        new SecretKeySpec(keys.get(name).array(), "AES"),
+                        new GCMParameterSpec(128, iv));
+                plain.writeBytes(cipher.doFinal(file, start, Math.min(CHUNK_BYTES, file.length - start)));
+            }
+        } catch (GeneralSecurityException e) {
+            throw new AssertionError("cannot decrypt the attachment file " + name, e);
+        }
+        return plain.toByteArray();
+    }
+}

@@ -1,0 +1,23 @@
+package health.countersign.lab.canary;
+
+import static health.countersign.lab.canary.CanaryConsortium.AUTHOR;
+import static health.countersign.lab.canary.CanaryConsortium.CLINIC;
+import static health.countersign.lab.canary.CanaryConsortium.HOSPITAL;
+import static health.countersign.lab.canary.CanaryConsortium.MEMBERS;
+
+/** Sends a labeled fact in each format, to a card of which all members are parties. */
+record LabelOnArrivalScenario(CanaryPatient patient) implements Scenario {
+    @Override
+    public void share() {
+        patient.register(MEMBERS);
+        for (InputFormat format : InputFormat.values()) {
+            format.send(patient, patient.marker(format).readBy(AUTHOR), true);
+        }
+    }
+
+    @Override
+    public void protect() {
+        patient.writeControl(AUTHOR, HOSPITAL, CLINIC);
+        patient.awaitDelivery(HOSPITAL, CLINIC);
+    }
+}
