@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
 final class InheritedLabelWarningWriter {
     private static final Set<String> CODES = Set.of(LabelInheritance.CODE, LabelInheritance.ORIGINAL_CODE);
 
+    private static final Set<String> CLAIM_CODES = Set.of("claim-confidential", "claim-not-confidential");
+
     private InheritedLabelWarningWriter() {}
 
     /** Returns whether the plan writes a Bundle entry with an inherited label, or as a restricted original. */
@@ -65,7 +67,7 @@ final class InheritedLabelWarningWriter {
         String header = entry.at("/response/outcome/issue")
                 .valueStream()
                 .filter(issue -> issue.path("severity").asText().equals("warning"))
-                .filter(issue -> CODES.contains(code(issue)) || code(issue).startsWith(LabelNotice.CODE_PREFIX))
+                .filter(issue -> CODES.contains(code(issue)) || code(issue).startsWith(LabelNotice.CODE_PREFIX) || CLAIM_CODES.contains(code(issue)))
                 .map(issue -> LabelNotice.headerValue(
                         code(issue), issue.path("diagnostics").asText()))
                 .collect(Collectors.joining(", "));

@@ -106,6 +106,44 @@ class RepeatedFactTest {
     }
 
     @Test
+    void drugIsRecognizedInAnyDoseFormAndCombination() {
+        send(
+                A,
+                labeled("R", drug("MedicationStatement", "4 ML Naltrexone 380 MG Injection [Vivitrol]")),
+                labeled("R", drug("MedicationStatement", "buprenorphine 2 MG / naloxone 0.5 MG Sublingual Tablet")),
+                labeled("R", drug("MedicationStatement", "Acetaminophen 325 MG / Oxycodone 5 MG Oral Tablet")));
+
+        assertThat(levels(
+                        drug("MedicationStatement", "naltrexone hydrochloride 50 MG Oral Tablet"),
+                        drug("MedicationStatement", "Vivitrol"),
+                        drug("MedicationStatement", "Buprenorphine-naloxone 8-2 mg SL film"),
+                        drug("MedicationStatement", "10 mg oxycodone"),
+                        note("text/plain", "Continues buprenorphine, doing well".getBytes(UTF_8))))
+                .containsOnly("R");
+        assertThat(levels(
+                        drug("MedicationStatement", "Acetaminophen 500 MG Oral Tablet"),
+                        drug("MedicationStatement", "Ketorolac 30 MG/ML Injection"),
+                        drug("MedicationStatement", "Nitroglycerin 0.4 MG Sublingual Tablet")))
+                .containsOnly("");
+    }
+
+    @Test
+    void listLosesOnlyTheDisplayOfALabeledEntry() {
+        ObjectNode diagnosis = entry("Condition", "'code':" + HIV);
+        String items = "'status':'current','mode':'working','entry':[{'item':{'reference':'Condition/%s',"
+                + "'display':'HIV infection'}}]";
+        ObjectNode list = entry("List", items.formatted(diagnosis.path("id").asText()));
+        send(A, diagnosis, list);
+
+        send(A, labeled("R", diagnosis));
+
+        assertThat(server.stored(B, "/entry/0/item/display"))
+                .anyMatch(line -> line.startsWith("List"))
+                .noneMatch(line -> line.contains("HIV"));
+        assertThat(levels(entry("List", items.formatted("unknown")))).containsExactly("R");
+    }
+
+    @Test
     void allergyIsRepeatedByAnAllergyAndNotByAPrescription() {
         send(A, labeled("R", allergy("Methadone")));
 

@@ -1760,6 +1760,7 @@ paths:
                         description: For each procedure, drug or other item, its codes as `system|code`.
                         type: array
                         items: {type: array, items: {type: string}}
+                      lastDay: {type: string, description: "The last day of the billed care, as YYYY-MM-DD, or empty."}
                 committed: {type: boolean, description: Whether the claims are already on the card.}
             example:
               claims: [{references: [Encounter/e1], diagnoses: [["http://hl7.org/fhir/sid/icd-10-cm|M54.5"]], services: []}]

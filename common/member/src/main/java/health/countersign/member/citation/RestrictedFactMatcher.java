@@ -8,6 +8,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.claim.BillingOfficeResolver;
 import health.countersign.member.claim.ConfidentialCare;
@@ -39,6 +40,12 @@ public final class RestrictedFactMatcher {
     /** The types that state no fact of their own, unless they have a code. They accompany other restricted entries. */
     private static final Set<String> CONTEXT_TYPES = Set.of("Encounter", "Provenance", "Media", "Specimen", "Device");
 
+    /** The types that describe one visit. A claim for another visit does not reveal them, unless its codes do. */
+    private static final Set<String> EVENT_TYPES =
+            Set.of("Composition", "DiagnosticReport", "DocumentReference", "Observation", "Procedure");
+
+    private static final FieldPath ONSET = FieldPath.of("onsetDateTime|onsetPeriod.start");
+
     private final List<RestrictedFact> facts;
 
     /**
@@ -46,6 +53,8 @@ public final class RestrictedFactMatcher {
      *
      * @param ids the entry's id on its card, and its global id
      * @param visitIds the same ids of the entry's Encounter
+     * @param onset the start of a Condition as a FHIR dateTime, or an empty string
+     * @param isOriginal whether the entry holds an imported message or document
      * @param wasShared whether the entry has an earlier version that was not restricted
      */
     private record RestrictedFact(
@@ -54,6 +63,8 @@ public final class RestrictedFactMatcher {
             Set<String> ids,
             Set<String> visitIds,
             List<ClinicalCode> codes,
+            String onset,
+            boolean isOriginal,
             boolean wasShared) {}
 
     /**
@@ -63,12 +74,15 @@ public final class RestrictedFactMatcher {
      */
     RestrictedFactMatcher(SqlSession session, Map<ChangeId, Header> changes) {
         EntryTable entries = new EntryTable(session);
-        this.facts = changes.entrySet().stream()
+        List<RestrictedFact> all = changes.entrySet().stream()
                 .flatMap(change -> entries.of(change.getKey()).stream()
                         .filter(entry -> entries.liveVersions(change.getValue().card(), entry.id(), true).stream()
                                 .anyMatch(live -> live.version().change().equals(entry.change())))
                         .map(entry -> fact(session, change.getValue(), entry)))
                 .toList();
+        // An original is restricted because of the entries that came from it, which can be compared.
+        boolean hasEntries = all.stream().anyMatch(fact -> !fact.isOriginal());
+        this.facts = all.stream().filter(fact -> !(hasEntries && fact.isOriginal())).toList();
     }
 
     /**
@@ -106,6 +120,8 @@ public final class RestrictedFactMatcher {
                         .flatMap(concept -> ClinicalCode.tokens(concept).stream())
                         .map(ClinicalCode::of)
                         .toList(),
+                ONSET.union(resource).map(JsonNode::asText).findFirst().orElse(""),
+                OriginalLinks.isOriginal(resource),
                 resources.onCard(card, Optional.of(entry.type()), entry.id()).stream()
                         .flatMap(stored -> resources.versions(stored).stream())
                         .anyMatch(version -> restricted.key(version.change()).isEmpty()));
@@ -127,6 +143,7 @@ public final class RestrictedFactMatcher {
 
     /** One claim, indexed so that comparing it with an entry takes constant time. */
     private static final class Comparison {
+        private final ClaimedFacts claim;
         private final boolean committed;
         private final boolean namesVisit;
         private final Set<String> references;
@@ -136,6 +153,7 @@ public final class RestrictedFactMatcher {
         private final Set<String> serviceSystems;
 
         Comparison(ClaimedFacts claim, boolean committed) {
+            this.claim = claim;
             this.committed = committed;
             this.namesVisit = claim.references().stream().map(FhirReference::of).anyMatch(CitationQuery::isVisit);
             this.references = claim.references().stream()
@@ -179,14 +197,19 @@ public final class RestrictedFactMatcher {
             if (fact.type().equals("Encounter") && !namesVisit) {
                 return false;
             }
-            if (fact.codes().isEmpty()) {
-                return CONTEXT_TYPES.contains(fact.type());
+            if (claim.endsBefore(fact.onset())) {
+                return true;
+            }
+            if (fact.codes().stream().flatMap(ClinicalCode::neighborhoods).anyMatch(neighborhoods::contains)) {
+                return false;
+            }
+            if (namesVisit && !fact.visitIds().isEmpty() && EVENT_TYPES.contains(fact.type())) {
+                return true;
             }
             Set<String> systems = DIAGNOSIS_TYPES.contains(fact.type()) ? diagnosisSystems : serviceSystems;
-            return fact.codes().stream().map(ClinicalCode::system).anyMatch(systems::contains)
-                    && fact.codes().stream()
-                            .flatMap(ClinicalCode::neighborhoods)
-                            .noneMatch(neighborhoods::contains);
+            return fact.codes().isEmpty()
+                    ? CONTEXT_TYPES.contains(fact.type())
+                    : fact.codes().stream().map(ClinicalCode::system).anyMatch(systems::contains);
         }
     }
 }

@@ -2,11 +2,15 @@ package health.countersign.member.repeat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Section;
 import health.countersign.fhir.reading.FactMentionFinder;
 import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reading.StatedFact;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FoundReference;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
@@ -46,9 +50,34 @@ final class FactReader {
 
     /** Returns the keys of the facts that a resource states, or that it mentions in any element or attachment. */
     Set<String> keysOf(CardId card, JsonNode resource, FactMentionFinder mentions, AttachmentTexts texts) {
-        Set<String> keys = mentions.keysIn(resource, texts.of(resource));
+        Set<String> keys = mentions.keysIn(withoutRemovableDisplays(card, resource), texts.of(resource));
         factsOf(card, resource).forEach(fact -> keys.addAll(fact.keys()));
         return keys;
+    }
+
+    /**
+     * Drops the displays of references to medical entries. If such an entry is restricted, the reference loses its
+     * display, so a list or a visit need not be withheld as a whole.
+     */
+    private JsonNode withoutRemovableDisplays(CardId card, JsonNode resource) {
+        List<String> pointers = FoundReference.in(resource)
+                .filter(found -> found.reference().isLocal() && resource.at(found.pointer()).has("display"))
+                .filter(found -> found.reference().type().filter(FactReader::isMedical).isPresent())
+                .map(FoundReference::pointer)
+                .filter(pointer -> resolve(card, resource.at(pointer)).isPresent())
+                .toList();
+        if (pointers.isEmpty()) {
+            return resource;
+        }
+        JsonNode copy = resource.deepCopy();
+        pointers.forEach(pointer -> ((ObjectNode) copy.at(pointer)).remove("display"));
+        return copy;
+    }
+
+    /** A reference to a Medication keeps its display. */
+    private static boolean isMedical(String type) {
+        ResourceSectionTable sections = ResourceSectionTable.r4();
+        return !type.equals("Medication") && sections.supports(type) && sections.sectionOf(type) == Section.MEDICAL;
     }
 
     /** Returns the committed version of an entry that has the type and the id of a resource. */

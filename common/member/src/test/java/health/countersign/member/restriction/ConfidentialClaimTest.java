@@ -164,6 +164,25 @@ class ConfidentialClaimTest extends ClaimTestBase {
     }
 
     @Test
+    void doubtDoesNotReachClaimsFromBeforeTheOnsetOrForAnotherVisitThanANote() {
+        open(A, B, OFFICE, INSURER);
+        String subject = "'subject':{'reference':'Patient/p1'}";
+        write(A, entry("Encounter", "e1", "'status':'finished'", subject));
+        write(A, labeled("V", entry("Condition", "d1", "'code':{'text':'Abuse'},'onsetDateTime':'2025-02'", subject)));
+        write(A, labeled("V", entry("DiagnosticReport", "r1", "'status':'final','code':{'text':'Note'}", subject,
+                "'encounter':{'reference':'Encounter/e1'}")));
+
+        assertThat(check(OFFICE, claimed("Encounter/e2", "2025-01-31"), false)).isEqualTo("unrelated");
+        assertThat(check(OFFICE, claimed("Encounter/e1", "2025-01-31"), false)).isEqualTo("possible");
+        assertThat(check(OFFICE, claimed("Encounter/e2", "2025-02-01"), false)).isEqualTo("possible");
+        assertThat(check(OFFICE, claimed("Encounter/e2", ""), false)).isEqualTo("possible");
+    }
+
+    private static ClaimedFacts claimed(String visit, String lastDay) {
+        return new ClaimedFacts(List.of(visit), List.of(List.of(ICD + "|M54.5")), List.of(), lastDay);
+    }
+
+    @Test
     void onlyTheBillingOfficeMayTryCodes() {
         open(A, B, OFFICE, INSURER);
         writeRestrictedDiagnosis(ICD, "F11.20");
@@ -199,7 +218,10 @@ class ConfidentialClaimTest extends ClaimTestBase {
     }
 
     private String check(String requester, String diagnosis, boolean committed) {
-        ClaimedFacts facts = new ClaimedFacts(List.of(), List.of(List.of(ICD + "|" + diagnosis)), List.of());
+        return check(requester, new ClaimedFacts(List.of(), List.of(List.of(ICD + "|" + diagnosis)), List.of(), ""), committed);
+    }
+
+    private String check(String requester, ClaimedFacts facts, boolean committed) {
         ClaimCheck check = new ClaimCheck(List.of(facts), committed);
         return member(A)
                 .read(session ->

@@ -15,7 +15,7 @@ public final class AnyOriginCorsHandler implements Handler<RoutingContext> {
                 .putHeader("access-control-allow-origin", "*")
                 .putHeader(
                         "access-control-expose-headers",
-                        "content-location, etag, last-modified, location, retry-after");
+                        "content-location, etag, last-modified, location, retry-after, warning");
         if (!context.request().method().equals(HttpMethod.OPTIONS)) {
             context.next();
             return;

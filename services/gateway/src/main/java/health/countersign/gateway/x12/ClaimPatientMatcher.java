@@ -73,13 +73,31 @@ final class ClaimPatientMatcher {
                         identifiers,
                         identifier -> candidates.stream().anyMatch(Candidate::matchesByName)
                                 ? Future.<List<ObjectNode>>succeededFuture(List.of())
-                                : fhir.search("Patient", Map.of("identifier", FhirSearchEncoder.escape(identifier)))
+                                : search(claim, identifier, fhir)
                                         .onSuccess(patients -> patients.forEach(patient -> candidates.add(
                                                 new Candidate(patient, identifier, claimed.compareWith(patient))))))
                 .compose(searched -> SequentialFutures.each(
                         CoverageMatcher.MEMBER_ID_PARAMETERS,
                         parameter -> addBeneficiaries(claim, parameter, candidates, fhir)))
                 .map(searched -> select(claim, candidates));
+    }
+
+    /**
+     * Searches for the patients with an identifier. The service does not know the number of a claim that is never
+     * delivered, so an erasure would not find it in the audit log. Its query therefore also has the member id.
+     */
+    private static Future<List<ObjectNode>> search(Parsed837Claim claim, String identifier, FhirServer fhir) {
+        String member = claim.memberId();
+        String query = FhirSearchEncoder.escape(identifier);
+        if (!identifier.equals(claim.number()) || PlaceholderDetector.isPlaceholderIdentifier("", member) || member.isEmpty()) {
+            return fhir.search("Patient", Map.of("identifier", query));
+        }
+        return fhir.search("Patient", Map.of("identifier", query + "," + FhirSearchEncoder.escape(member)))
+                .map(patients -> patients.stream()
+                        .filter(patient -> patient.path("identifier")
+                                .valueStream()
+                                .anyMatch(each -> each.path("value").asText().equals(identifier)))
+                        .toList());
     }
 
     /**
