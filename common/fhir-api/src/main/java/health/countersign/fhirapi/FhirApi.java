@@ -52,8 +52,9 @@ public final class FhirApi {
         return hasAttachments ? HttpServerFactory.Body.BASE64 : HttpServerFactory.Body.STANDARD;
     }
 
-    /** Loads HAPI's FHIR validator, if the settings enable it. */
+    /** Loads HAPI's FHIR validator, if the settings enable it, and starts the background tasks. */
     public Future<Void> start(Vertx vertx) {
+        new RemovalLogMaintenance(member.store(), member.clock(), settings.bulkExport()).start();
         return validation.start(vertx, settings.validation());
     }
 
@@ -84,7 +85,6 @@ public final class FhirApi {
         AttachmentExtractor attachments = new AttachmentExtractor(store, member.files(), uploads);
         new AsyncWriteStatusApi(store, requests, writer, auditor).mount(router);
         new AuditEventApi(store, requests, auditor).mount(router);
-        new RemovalLogMaintenance(store, member.clock(), settings.bulkExport()).start();
         new BulkExportApi(member.self(), store, requests, new ExportService(store, auditor, member.clock()))
                 .mount(router);
         new GroupApi(store, requests, auditor).mount(router);

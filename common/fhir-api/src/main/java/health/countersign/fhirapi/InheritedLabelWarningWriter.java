@@ -67,7 +67,9 @@ final class InheritedLabelWarningWriter {
         String header = entry.at("/response/outcome/issue")
                 .valueStream()
                 .filter(issue -> issue.path("severity").asText().equals("warning"))
-                .filter(issue -> CODES.contains(code(issue)) || code(issue).startsWith(LabelNotice.CODE_PREFIX) || CLAIM_CODES.contains(code(issue)))
+                .filter(issue -> CODES.contains(code(issue))
+                        || code(issue).startsWith(LabelNotice.CODE_PREFIX)
+                        || CLAIM_CODES.contains(code(issue)))
                 .map(issue -> LabelNotice.headerValue(
                         code(issue), issue.path("diagnostics").asText()))
                 .collect(Collectors.joining(", "));

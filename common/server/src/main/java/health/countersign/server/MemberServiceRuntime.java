@@ -175,8 +175,7 @@ public final class MemberServiceRuntime {
         LaneStateProvider lanes = new LaneStateProvider(store, self.document().lanes());
         this.seals = new BatchSealingHandler(self, store, lanes, log);
         this.follower = new LedgerFollowerService(self, memberContext, lanes, seals);
-        this.reviews =
-                new ReviewHandler(self, reviewer, store, log, waiters, follower::catchUp, tracer, dependencies.clock());
+        this.reviews = new ReviewHandler(self, reviewer, memberContext, follower::catchUp);
         this.amendments = new EpochStartRequester(vertx, self, store, log, seals);
         this.submitter = new Submitter(vertx, store, signer, log, waiters, seals::ledgerNanos);
         Resubmitter resubmitter = new Resubmitter(self, signer, dependencies.clock(), tracer);

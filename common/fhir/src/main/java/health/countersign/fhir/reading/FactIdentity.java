@@ -150,7 +150,9 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
                 concat(List.of(text(concept, "text")), texts(codings, coding -> text(coding, "display"))).stream()
                         .map(FactIdentity::normalize)
                         .filter(name -> isMeaningful(concept, name))
-                        .flatMap(name -> isMedication ? Stream.concat(Stream.of(drugName(name), name), IngredientParser.parse(name).stream()) : Stream.of(name))
+                        .flatMap(name -> isMedication
+                                ? Stream.concat(Stream.of(drugName(name), name), IngredientParser.parse(name).stream())
+                                : Stream.of(name))
                         .toList();
         // A code without a system is the only name that some senders give.
         List<String> bare = names.isEmpty() && codes.isEmpty()

@@ -37,13 +37,13 @@ final class IngredientParser {
      * @param name a name in lower case, such as "buprenorphine 2 mg / naloxone 0.5 mg sublingual film [suboxone]"
      */
     static List<String> parse(String name) {
-        List<String> segments = List.of(FactIdentity.STRENGTH.split(BRAND.matcher(name).replaceAll(""), -1));
+        List<String> segments =
+                List.of(FactIdentity.STRENGTH.split(BRAND.matcher(name).replaceAll(""), -1));
         // The text after the last strength is the dose form, unless the name starts with its strength.
         List<String> leading = ingredients(segments.subList(0, segments.size() - 1).stream());
         List<String> all = leading.isEmpty() ? ingredients(segments.stream()) : leading;
-        Stream<String> brands = segments.size() > 1
-                ? BRAND.matcher(name).results().map(brand -> brand.group(1))
-                : Stream.empty();
+        Stream<String> brands =
+                segments.size() > 1 ? BRAND.matcher(name).results().map(brand -> brand.group(1)) : Stream.empty();
         return Stream.concat(
                         all.stream().filter(each -> all.size() == 1 || !COMMON_ADDITIONS.contains(each)),
                         ingredients(brands).stream())

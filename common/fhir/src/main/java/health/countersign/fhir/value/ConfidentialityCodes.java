@@ -18,6 +18,9 @@ public final class ConfidentialityCodes {
     public static final String RESTRICTED = "R";
     public static final String VERY_RESTRICTED = "V";
 
+    /** The security label of a resource whose content has been removed. */
+    public static final String REDACTED = "REDACTED";
+
     /** The names under which senders refer to that code system: its URL in R4 and in STU3, and its OID. */
     private static final Set<String> SYSTEM_NAMES =
             Set.of(SYSTEM, "http://hl7.org/fhir/v3/Confidentiality", "urn:oid:2.16.840.1.113883.5.25");
@@ -39,6 +42,12 @@ public final class ConfidentialityCodes {
         return Stream.concat(resource.path("meta").path("security").valueStream(), ofDocument)
                 .flatMap(coding -> ofCoding(coding).stream())
                 .max(Comparator.comparingInt(ASCENDING::indexOf));
+    }
+
+    /** Returns whether a resource has lost its content, because only restricted entries use it. */
+    public static boolean isEmptied(JsonNode resource) {
+        return resource.size() == 3
+                && resource.at("/meta/security/0/code").asText().equals(REDACTED);
     }
 
     /** Returns the code of a Coding if it is R or V. A Coding without a system is read as an HL7 code. */

@@ -9,6 +9,7 @@ import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Header;
 import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.Section;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.rules.resource.GuardianConsent;
 import health.countersign.rules.resource.PermittingConsent;
@@ -99,6 +100,10 @@ final class GuardianFilter {
 
     private static Optional<Confidentiality> level(Bytes body) {
         JsonNode resource = AuthoredEntry.parse(body);
+        if (ConfidentialityCodes.isEmptied(resource)) {
+            // The earlier versions of this Location describe the place of restricted care, whose level is unknown here.
+            return Optional.of(Confidentiality.VERY_RESTRICTED);
+        }
         if (!isLabeledConsent(resource)) {
             return SecurityLabels.of(resource);
         }

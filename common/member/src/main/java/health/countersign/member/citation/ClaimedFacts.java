@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * @param services the procedures, drugs and other billed items, in the form of {@code diagnoses}
  * @param lastDay the last day of the billed care as {@code YYYY-MM-DD}, or an empty string if it is unknown
  */
-public record ClaimedFacts(List<String> references, List<List<String>> diagnoses, List<List<String>> services, String lastDay) {
+public record ClaimedFacts(
+        List<String> references, List<List<String>> diagnoses, List<List<String>> services, String lastDay) {
     private static final Set<String> TYPES =
             Set.of("Claim", "ChargeItem", "Invoice", "CoverageEligibilityRequest", "ExplanationOfBenefit");
     private static final FieldPath DIAGNOSES =
@@ -54,7 +55,8 @@ public record ClaimedFacts(List<String> references, List<List<String>> diagnoses
                         .distinct()
                         .toList(),
                 concepts(Stream.concat(DIAGNOSES.union(resource), reasonsForVisit)),
-                concepts(SERVICES.union(resource)), lastDay(resource));
+                concepts(SERVICES.union(resource)),
+                lastDay(resource));
         return Optional.of(facts)
                 .filter(any -> !Stream.of(facts.references, facts.diagnoses, facts.services)
                         .allMatch(List::isEmpty));
@@ -64,7 +66,10 @@ public record ClaimedFacts(List<String> references, List<List<String>> diagnoses
         List<String> dates = DAYS.union(resource).map(JsonNode::asText).toList();
         return dates.stream().anyMatch(date -> date.length() < DAY_LENGTH)
                 ? ""
-                : dates.stream().map(date -> date.substring(0, DAY_LENGTH)).max(Comparator.naturalOrder()).orElse("");
+                : dates.stream()
+                        .map(date -> date.substring(0, DAY_LENGTH))
+                        .max(Comparator.naturalOrder())
+                        .orElse("");
     }
 
     /** Returns whether the billed care ended before a FHIR date or dateTime. False if either date is unknown. */
@@ -93,7 +98,8 @@ public record ClaimedFacts(List<String> references, List<List<String>> diagnoses
                 fields -> new ClaimedFacts(
                         fields.values("references", text -> text),
                         fields.list("diagnoses", ClaimedFacts::strings),
-                        fields.list("services", ClaimedFacts::strings), fields.optional("lastDay", day -> day).orElse("")));
+                        fields.list("services", ClaimedFacts::strings),
+                        fields.optional("lastDay", day -> day).orElse("")));
     }
 
     private static List<String> strings(Object tree) {

@@ -82,7 +82,8 @@ public final class RestrictedFactMatcher {
                 .toList();
         // An original is restricted because of the entries that came from it, which can be compared.
         boolean hasEntries = all.stream().anyMatch(fact -> !fact.isOriginal());
-        this.facts = all.stream().filter(fact -> !(hasEntries && fact.isOriginal())).toList();
+        this.facts =
+                all.stream().filter(fact -> !(hasEntries && fact.isOriginal())).toList();
     }
 
     /**

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.label.EntryNode.Link;
@@ -107,7 +108,7 @@ public record ContainedCopy(String id, Map<String, JsonNode> resources) {
                 ? provider.body()
                 : graph.versions(provider).stream()
                         .map(ResourceRepository.Content::body)
-                        .filter(version -> !EntryEdit.isEmptied(EntryNode.parse(version)))
+                        .filter(version -> !ConfidentialityCodes.isEmptied(EntryNode.parse(version)))
                         .findFirst()
                         .orElseGet(provider::body);
         return (ObjectNode) FhirJsonCodec.readExact(body.array());

@@ -22,19 +22,12 @@ final class EntryEdit {
 
     private static final String META = "meta";
     private static final String CONTAINED = "contained";
-    private static final String REDACTED = "REDACTED";
     private static final String REDACTION_SYSTEM = "http://terminology.hl7.org/CodeSystem/v3-ObservationValue";
 
     private final Set<String> referencesWithoutDisplay = new HashSet<>();
     private final Map<String, ContainedCopy> copies = new LinkedHashMap<>();
     private Confidentiality label = Confidentiality.NORMAL;
     private boolean empties;
-
-    /** Returns whether a resource is the result of {@link #empty}. */
-    static boolean isEmptied(JsonNode resource) {
-        return resource.size() == 3
-                && resource.at("/meta/security/0/code").asText().equals(REDACTED);
-    }
 
     void label(Confidentiality level) {
         label = level;
@@ -75,7 +68,7 @@ final class EntryEdit {
                     .putArray("security")
                     .addObject()
                     .put("system", REDACTION_SYSTEM)
-                    .put("code", REDACTED);
+                    .put("code", ConfidentialityCodes.REDACTED);
             return new Content.Entry(entry.type(), entry.id(), Bytes.of(FhirJsonCodec.bytes(empty)));
         }
         byte[] body = entry.body().array();

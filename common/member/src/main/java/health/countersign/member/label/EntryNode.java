@@ -6,6 +6,7 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Section;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -110,7 +111,7 @@ final class EntryNode {
     /** Returns whether the stored version is a Location whose content has moved into restricted entries. */
     boolean isEmptied() {
         return type.equals(ContainedCopy.LOCATION)
-                && stored.filter(version -> EntryEdit.isEmptied(parse(version.body())))
+                && stored.filter(version -> ConfidentialityCodes.isEmptied(parse(version.body())))
                         .isPresent();
     }
 

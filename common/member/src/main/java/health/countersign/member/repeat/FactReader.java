@@ -61,8 +61,10 @@ final class FactReader {
      */
     private JsonNode withoutRemovableDisplays(CardId card, JsonNode resource) {
         List<String> pointers = FoundReference.in(resource)
-                .filter(found -> found.reference().isLocal() && resource.at(found.pointer()).has("display"))
-                .filter(found -> found.reference().type().filter(FactReader::isMedical).isPresent())
+                .filter(found -> found.reference().isLocal()
+                        && resource.at(found.pointer()).has("display"))
+                .filter(found ->
+                        found.reference().type().filter(FactReader::isMedical).isPresent())
                 .map(FoundReference::pointer)
                 .filter(pointer -> resolve(card, resource.at(pointer)).isPresent())
                 .toList();

@@ -8,6 +8,7 @@ import health.countersign.domain.ReviewResponse;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.LedgerCatchUpTrigger;
+import health.countersign.member.runtime.MemberServiceDependencies;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
@@ -54,6 +55,11 @@ public record ReviewHandler(
 
     private static final long RETRY_MILLIS = 500;
     private static final Duration RESUME_INTERVAL = Duration.ofMillis(500);
+
+    public ReviewHandler(
+            LocalMember self, Reviewer reviewer, MemberServiceDependencies member, LedgerCatchUpTrigger ledger) {
+        this(self, reviewer, member.store(), member.log(), member.waiters(), ledger, member.tracer(), member.clock());
+    }
 
     /** Stores and reviews the proposals of one Kafka poll. Approvals and refusals are stored before they are sent. */
     public Future<Void> handle(RecordBatch poll) {

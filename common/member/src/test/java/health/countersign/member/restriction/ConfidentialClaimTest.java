@@ -169,8 +169,16 @@ class ConfidentialClaimTest extends ClaimTestBase {
         String subject = "'subject':{'reference':'Patient/p1'}";
         write(A, entry("Encounter", "e1", "'status':'finished'", subject));
         write(A, labeled("V", entry("Condition", "d1", "'code':{'text':'Abuse'},'onsetDateTime':'2025-02'", subject)));
-        write(A, labeled("V", entry("DiagnosticReport", "r1", "'status':'final','code':{'text':'Note'}", subject,
-                "'encounter':{'reference':'Encounter/e1'}")));
+        write(
+                A,
+                labeled(
+                        "V",
+                        entry(
+                                "DiagnosticReport",
+                                "r1",
+                                "'status':'final','code':{'text':'Note'}",
+                                subject,
+                                "'encounter':{'reference':'Encounter/e1'}")));
 
         assertThat(check(OFFICE, claimed("Encounter/e2", "2025-01-31"), false)).isEqualTo("unrelated");
         assertThat(check(OFFICE, claimed("Encounter/e1", "2025-01-31"), false)).isEqualTo("possible");
@@ -218,7 +226,10 @@ class ConfidentialClaimTest extends ClaimTestBase {
     }
 
     private String check(String requester, String diagnosis, boolean committed) {
-        return check(requester, new ClaimedFacts(List.of(), List.of(List.of(ICD + "|" + diagnosis)), List.of(), ""), committed);
+        return check(
+                requester,
+                new ClaimedFacts(List.of(), List.of(List.of(ICD + "|" + diagnosis)), List.of(), ""),
+                committed);
     }
 
     private String check(String requester, ClaimedFacts facts, boolean committed) {

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 /** Downloads attachment files from an organization's service directly to disk. All methods are blocking. */
 public final class AttachmentFetcher {
     private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final String service;
@@ -29,8 +30,10 @@ public final class AttachmentFetcher {
     /**
      * Downloads the unencrypted bytes of an attachment into a file. Throws {@link CommandFailure} unless the download
      * completes.
+     *
+     * @return false if the service withholds the file, as it does if the file's entry was restricted later
      */
-    public void fetch(AttachmentReference attachment, Path file) {
+    public boolean fetch(AttachmentReference attachment, Path file) {
         String errorPrefix = "cannot download Binary/%s: ".formatted(attachment.file());
         AtomicInteger status = new AtomicInteger(OK);
         Map<String, String> headers = Map.of("authorization", "Bearer " + token.get());
@@ -42,9 +45,13 @@ public final class AttachmentFetcher {
                         body -> vertx.fileSystem()
                                 .open(file.toString(), new OpenOptions().setTruncateExisting(true))
                                 .compose(body::pipeTo))
-                .recover(failure -> Future.failedFuture(
-                        status.get() == OK
-                                ? CommandFailure.unreachable(errorPrefix + failure.getMessage(), failure)
-                                : CommandFailure.no(errorPrefix + "HTTP status " + status + "; try again later"))));
+                .recover(failure -> status.get() == NOT_FOUND
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(
+                                status.get() == OK
+                                        ? CommandFailure.unreachable(errorPrefix + failure.getMessage(), failure)
+                                        : CommandFailure.no(
+                                                errorPrefix + "HTTP status " + status + "; try again later"))));
+        return status.get() != NOT_FOUND;
     }
 }

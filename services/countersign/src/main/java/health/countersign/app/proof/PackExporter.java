@@ -3,6 +3,7 @@ package health.countersign.app.proof;
 import health.countersign.app.verify.BlockScanner;
 import health.countersign.app.verify.BlockScanner.Range;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Digest;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.LedgerException.LedgerUnavailable;
 import health.countersign.ledger.Transaction;
@@ -13,9 +14,11 @@ import health.countersign.store.content.AttachmentReference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 
 /**
@@ -44,17 +47,24 @@ public final class PackExporter {
     /**
      * Adds a card to the pack, including the content of the given changes and the attachments of those changes.
      *
-     * @param fetch writes the bytes of an attachment into a file
+     * @param fetch writes the bytes of an attachment into a file, or returns false if the service withholds them
+     * @return the number of attachments that the pack omits
      */
-    public void addCard(CardId card, List<DisclosedContent> contents, BiConsumer<AttachmentReference, Path> fetch)
+    public int addCard(CardId card, List<DisclosedContent> contents, BiPredicate<AttachmentReference, Path> fetch)
             throws IOException {
         pack.open(card);
+        Set<Digest> omitted = new HashSet<>();
         for (DisclosedContent content : contents) {
             pack.add(card, content);
-            content.attachments()
-                    .forEach(attachment -> pack.attachment(card, attachment.plain())
-                            .ifPresent(file -> fetch.accept(attachment, file)));
+            for (AttachmentReference attachment : content.attachments()) {
+                if (pack.addAttachment(card, attachment.plain(), file -> fetch.test(attachment, file))) {
+                    omitted.remove(attachment.plain());
+                } else {
+                    omitted.add(attachment.plain());
+                }
+            }
         }
+        return omitted.size();
     }
 
     /**

@@ -18,10 +18,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -102,13 +102,14 @@ public final class PackWriter implements AutoCloseable {
     }
 
     /**
-     * Returns the file to which the caller must write an attachment, or empty if the attachment was already added. Call
-     * {@link #open} for the card first.
+     * Adds an attachment unless the pack already has it. Call {@link #open} for the card first.
+     *
+     * @param writer writes the attachment into the given file, and returns whether it could
+     * @return whether the pack now has the attachment
      */
-    public Optional<Path> attachment(CardId card, Digest plain) {
-        return Optional.of(PackFormat.attachment(card, plain))
-                .filter(attachments::add)
-                .map(this::stagingPath);
+    public boolean addAttachment(CardId card, Digest plain, Predicate<Path> writer) {
+        String name = PackFormat.attachment(card, plain);
+        return attachments.contains(name) || (writer.test(stagingPath(name)) && attachments.add(name));
     }
 
     /** Adds an International Patient Summary, as the FHIR API returned it. */

@@ -49,6 +49,12 @@ class AttachmentFetcherTest {
     }
 
     @Test
+    void reportsAWithheldFileWithoutFailing() {
+        assertThat(fetch(request -> request.response().setStatusCode(404).end()))
+                .isFalse();
+    }
+
+    @Test
     void failsIfTheDownloadIsCutOff() {
         assertThatThrownBy(() -> fetch(request -> request.response()
                         .putHeader("content-length", "100")
@@ -58,13 +64,13 @@ class AttachmentFetcherTest {
                 .hasMessageContaining("cannot download");
     }
 
-    private void fetch(Handler<HttpServerRequest> service) {
+    private boolean fetch(Handler<HttpServerRequest> service) {
         int port = vertx.createHttpServer()
                 .requestHandler(service)
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
-        new AttachmentFetcher(URI.create("http://127.0.0.1:" + port), () -> "token")
+        return new AttachmentFetcher(URI.create("http://127.0.0.1:" + port), () -> "token")
                 .fetch(new AttachmentReference(100, DIGEST, DIGEST, Bytes.of(new byte[32])), folder.resolve("scan"));
     }
 }

@@ -89,7 +89,9 @@ final class ClaimPatientMatcher {
     private static Future<List<ObjectNode>> search(Parsed837Claim claim, String identifier, FhirServer fhir) {
         String member = claim.memberId();
         String query = FhirSearchEncoder.escape(identifier);
-        if (!identifier.equals(claim.number()) || PlaceholderDetector.isPlaceholderIdentifier("", member) || member.isEmpty()) {
+        if (!identifier.equals(claim.number())
+                || PlaceholderDetector.isPlaceholderIdentifier("", member)
+                || member.isEmpty()) {
             return fhir.search("Patient", Map.of("identifier", query));
         }
         return fhir.search("Patient", Map.of("identifier", query + "," + FhirSearchEncoder.escape(member)))

@@ -168,7 +168,8 @@ public final class ExportPackCommand extends ServiceCommand {
                             console,
                             (card, wanted) -> CallerOptions.callOrFail(service, () -> fetcher.fetch(card, wanted)),
                             (card, fetchedContents) -> {
-                                export.addCard(card, fetchedContents.contents(), attachments::fetch);
+                                warnIfOmitted(
+                                        card, export.addCard(card, fetchedContents.contents(), attachments::fetch));
                                 summaryExport.ifPresent(exporter -> exporter.addCard(card, fetchedContents.contents()));
                                 progress.step();
                             })
@@ -182,6 +183,15 @@ public final class ExportPackCommand extends ServiceCommand {
             throw CommandFailure.unreachable(
                     "%s did not return a valid Countersign response: %s".formatted(service, malformed.getMessage()),
                     malformed);
+        }
+    }
+
+    private void warnIfOmitted(CardId card, int attachments) {
+        if (attachments > 0) {
+            Console.of(spec)
+                    .line(("warning: the pack omits %,d attachments of card %s. The service withholds a file if its"
+                                    + " entry was restricted later.")
+                            .formatted(attachments, card));
         }
     }
 
