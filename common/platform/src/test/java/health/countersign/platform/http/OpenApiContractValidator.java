@@ -53,11 +53,12 @@ public final class OpenApiContractValidator {
         if (!response.containsKey("content")) {
             return Optional.of("no content").filter(violation -> body != null);
         }
-        JsonObject mediaType = response.getJsonObject("content").getJsonObject(contentType);
+        String type = String.valueOf(contentType).split(";", -1)[0];
+        JsonObject mediaType = response.getJsonObject("content").getJsonObject(type);
         if (mediaType == null) {
             return Optional.of("no " + contentType);
         }
-        Object value = Json.decodeValue(body);
+        Object value = type.equals("text/csv") ? body.toString() : Json.decodeValue(body);
         if (status >= 400 && !response.getString("description").contains("`" + code(value) + "`")) {
             return Optional.of("no code " + code(value));
         }
