@@ -8,6 +8,7 @@ import { complete, verifyAll } from './verify.js';
 
 const { consortium, card, lanes, leaves, hidingTooEarly } = JSON.parse(readFileSync('input.json', 'utf8'));
 const { relabeled, hiding, excluded, lifted, misstated, switchedOff } = lanes;
+const confidential = [lanes.confidentialClaims, lanes.earlyConfidentialClaims];
 
 // The service opens only the change that has the entries Observation/a and Observation/b.
 const changesOf = ({ transactions }) => transactions.flatMap(({ id, metadata }) => (metadata?.changes ?? [])
@@ -26,10 +27,11 @@ function serve(lane, organization, ids) {
   return [shown, ask];
 }
 
-for (const lane of [relabeled, hiding, excluded, lifted, misstated, switchedOff, lanes.hospitalClaim]) {
+for (const lane of [relabeled, hiding, excluded, lifted, misstated, switchedOff, lanes.hospitalClaim, ...confidential]) {
   assert.deepEqual((await complete(...serve(lane, 'hospital-b', []))).faults.map((fault) => fault.transaction), lane.faults);
 }
 assert.deepEqual([relabeled, hiding, excluded, lifted, misstated, switchedOff].map((lane) => lane.faults.length), [0, 0, 0, 0, 2, 2]);
+assert.deepEqual(confidential.map((lane) => lane.faults.length), [1, 2]);
 await assert.rejects(Agreement.of(consortium, [...switchedOff.amendments, hidingTooEarly]), /did not agree on version 4/);
 
 // The last two changes write the clinic's directory: one by the clinic, and one by a hospital.

@@ -11,6 +11,7 @@ import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Role;
@@ -63,19 +64,61 @@ public record RestrictedLaneFixture(CardId card) {
 
     /** Adds a billing section that only billing offices write, and a restricted claim that the hospital wrote. */
     public TestLaneBuilder addHospitalClaim(TestLaneBuilder lane) {
+        return addHospitalClaim(lane, ProtocolFeature.supportedNames());
+    }
+
+    private TestLaneBuilder addHospitalClaim(TestLaneBuilder lane, List<String> features) {
         SectionAccessRules medical =
                 WITH_FEATURE.epoch().document().terms(Section.MEDICAL).orElseThrow();
         SectionAccessRules billing =
                 new SectionAccessRules(Set.of(Role.BILLING), Set.of(Role.BILLING, Role.MEDICAL), medical.policy());
-        lane.enter(WITH_FEATURE.amend().terms(Section.BILLING, billing).agreed());
-        Map<String, Object> audience = new HashMap<>(audience());
-        audience.put("level", "N");
+        lane.enter(lane.epoch()
+                .amend()
+                .features(features.toArray(String[]::new))
+                .terms(Section.BILLING, billing)
+                .agreed());
         String keys = TouchKey.structural(card, TouchKey.keys(Section.BILLING)).hex();
+        return lane.add(claim(lane, "N", keys));
+    }
+
+    /**
+     * Adds two confidential claims to a lane of {@link #WITHOUT_FEATURE}. The second one lacks a reader's approval.
+     *
+     * @param enabled whether to enable the protocol feature {@code confidential-claims}
+     */
+    public TestLaneBuilder addConfidentialClaims(TestLaneBuilder lane, boolean enabled) {
+        addHospitalClaim(
+                lane,
+                ProtocolFeature.supportedNames().stream()
+                        .filter(name -> enabled || !name.equals(ProtocolFeature.CONFIDENTIAL_CLAIMS.wire()))
+                        .toList());
+        return addUnchecked(
+                lane, claim(lane, "R", "d".repeat(32)), withHeaderApprovalsOnly(claim(lane, "V", "e".repeat(32))));
+    }
+
+    private EndorsedChange claim(TestLaneBuilder lane, String level, String touch) {
+        Map<String, Object> audience = new HashMap<>(audience());
+        audience.put("level", level);
+        String policy = lane.epoch()
+                .epoch()
+                .document()
+                .terms(Section.BILLING)
+                .orElseThrow()
+                .policy()
+                .text();
         Map<String, Object> tree =
                 lane.epoch().addition(card, Parties.ALL, HOSPITAL_A).tree();
         tree.putAll(Map.of("v", 3L, "section", "billing", "audience", audience));
-        tree.putAll(Map.of("policy", billing.policy().text(), "touches", List.of(Arrays.asList(keys, null))));
-        return lane.add(lane.epoch().endorsed(Header.of(tree)));
+        tree.putAll(Map.of("policy", policy, "touches", List.of(Arrays.asList(touch, null))));
+        return lane.epoch().endorsed(Header.of(tree));
+    }
+
+    /** Keeps only the approvals of the parties outside the audience, which satisfy the section's policy. */
+    public static EndorsedChange withHeaderApprovalsOnly(EndorsedChange change) {
+        List<Approval> approvals = change.approvals().stream()
+                .filter(approval -> approval.basis() == ReviewScope.HEADER)
+                .toList();
+        return new EndorsedChange(change.proposal(), approvals, List.of());
     }
 
     /** Returns a very restricted change that the clinic can read, and hospital-b cannot. */

@@ -22,6 +22,15 @@ Report:
       description: The changes that must be committed before this change.
       type: array
       items: {$ref: "#/components/schemas/ChangeId"}
+    confidential:
+      description: Present if the change is a confidential claim, or belongs to one, and this organization may read it.
+      type: object
+      required: [level, readers]
+      properties:
+        level: {type: string, enum: [R, V]}
+        readers:
+          type: array
+          items: {$ref: "#/components/schemas/OrganizationId"}
     approvals:
       type: array
       items:

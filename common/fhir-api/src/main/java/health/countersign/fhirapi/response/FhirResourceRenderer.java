@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Confidentiality;
+import health.countersign.domain.Header;
 import health.countersign.fhir.JsonEditor;
 import health.countersign.fhir.claim.AdjustmentReferenceRedactor;
 import health.countersign.fhir.value.FhirReference;
@@ -12,12 +15,15 @@ import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.LogicalReference;
 import health.countersign.member.access.ConsentEffect;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.rule.ClaimReplacementFinder;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.ResourceRepository.Content;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -45,6 +51,7 @@ public final class FhirResourceRenderer {
     private final Predicate<String> redactsAdjustments;
     private final Map<CardId, ReferencedResourceLookup> links = new HashMap<>();
     private final Map<CardId, Map<String, String>> replaced = new HashMap<>();
+    private final Map<ChangeId, Boolean> confidentialChanges = new HashMap<>();
 
     /**
      * Creates the renderer for one request.
@@ -166,13 +173,32 @@ public final class FhirResourceRenderer {
                     PermittingConsent.effect(enforced),
                     enforced ? "Enforced" : "Recorded, not enforced");
         }
+        if (isConfidentialClaim(resource.type(), content.change())) {
+            addTag(serverMeta, meta, "confidential", "Concerns confidential care");
+        }
         return serverMeta;
     }
 
+    /** The level of a confidential claim is only in its header. A security label would alter the signed content. */
+    private boolean isConfidentialClaim(String type, ChangeId change) {
+        ResourceSectionTable sections = ResourceSectionTable.r4();
+        return sections.supports(type)
+                && Confidentiality.NORMAL.appliesTo(sections.sectionOf(type))
+                && confidentialChanges.computeIfAbsent(
+                        change,
+                        id -> new RestrictedChangeTable(resources.session())
+                                .key(id)
+                                .flatMap(key -> RestrictedEntryAccess.findHeader(resources.session(), id))
+                                .filter(Header::isConfidentialClaim)
+                                .isPresent());
+    }
+
     private static void addTag(ObjectNode serverMeta, JsonNode meta, String code, String display) {
+        if (!serverMeta.has("tag")) {
+            serverMeta.putArray("tag").addAll(meta.path("tag").valueStream().toList());
+        }
         serverMeta
-                .putArray("tag")
-                .addAll(meta.path("tag").valueStream().toList())
+                .withArrayProperty("tag")
                 .addObject()
                 .put("system", STATES)
                 .put("code", code)

@@ -65,8 +65,8 @@ public final class ClaimCitationCollector {
     public interface Completer {
         /**
          * Adds proof that each billed clinical entry was committed, and marks the entries that concern confidential
-         * care. No proof is requested if this organization is not
-         * allowed to write claims, because the submission will be rejected anyway.
+         * care. No proof is requested if this organization is not allowed to write claims, because the submission will
+         * be rejected anyway.
          */
         Future<Submission> complete(Submission submission);
     }
@@ -107,6 +107,7 @@ public final class ClaimCitationCollector {
                 (author, card, check) -> peers.map(
                                 service -> service.check(author, check, service.options(card, purpose, cancellation)))
                         .orElseGet(() -> Future.succeededFuture(Optional.empty())),
+                cancellation,
                 now);
     }
 
@@ -152,8 +153,7 @@ public final class ClaimCitationCollector {
     /**
      * Builds a citation (proof that an entry was committed) for each referenced entry, using the local database.
      * Uncommitted entries and other organizations' restricted entries are skipped.
-     * The claim's reviewers decide whether to accept a claim
-     * that lacks some citations.
+     * The claim's reviewers decide whether to accept a claim that lacks some citations.
      */
     private List<Citation> citeLocally(SqlSession session, CardId card, List<CareReference> care, Instant now) {
         EntryTable entries = new EntryTable(session);

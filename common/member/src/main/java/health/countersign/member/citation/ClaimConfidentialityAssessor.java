@@ -16,7 +16,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.BilledCare;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.SequentialFutures;
-import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.rules.rule.UniquenessKeyBuilder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
@@ -42,6 +42,7 @@ final class ClaimConfidentialityAssessor {
     private final LocalMember self;
     private final StoreExecutor store;
     private final Peers peers;
+    private final Cancellation cancellation;
     private final Instant now;
 
     /** The answers so far. A Bundle whose entries have different readers is submitted again in smaller parts. */
@@ -65,10 +66,12 @@ final class ClaimConfidentialityAssessor {
 
     private record LocalResult(List<List<Optional<ConfidentialCare>>> matches, List<Author> others) {}
 
-    ClaimConfidentialityAssessor(LocalMember self, StoreExecutor store, Peers peers, Instant now) {
+    ClaimConfidentialityAssessor(
+            LocalMember self, StoreExecutor store, Peers peers, Cancellation cancellation, Instant now) {
         this.self = self;
         this.store = store;
         this.peers = peers;
+        this.cancellation = cancellation;
         this.now = now;
     }
 
@@ -152,21 +155,12 @@ final class ClaimConfidentialityAssessor {
         if (author.card().isEmpty()) {
             return Future.succeededFuture(doubt);
         }
+        // Nobody waits for the check of a committed claim, so that check is repeated instead.
         return peers.ask(author.id(), author.card().orElseThrow(), check)
                 .map(results -> results.orElse(doubt))
-                .recover(failure -> self.epoch().allowsConfidentialClaims()
-                        ? Future.failedFuture(unavailable(author.id(), failure))
+                .recover(failure -> check.committed() || cancellation.isCancelled()
+                        ? Future.failedFuture(failure)
                         : Future.succeededFuture(doubt));
-    }
-
-    private static ProblemException unavailable(OrganizationId author, Throwable failure) {
-        return new ProblemException(
-                        503,
-                        "citation-missing",
-                        "Confidentiality check failed",
-                        "Cannot ask %s whether the billed care is confidential: %s. Try again."
-                                .formatted(author, failure.getMessage()))
-                .asRetryable();
     }
 
     private Submission mark(Submission submission, List<Optional<ClaimedFacts>> facts) {

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param withheld the reason why the requester may not get a restricted visit, if that can explain an empty result
  */
 public record VisitSearchResult(List<BillableVisit> visits, Optional<String> withheld) {
+    static final VisitSearchResult NONE = new VisitSearchResult(List.of(), Optional.empty());
 
     static VisitSearchResult withheld(String reason) {
         return new VisitSearchResult(List.of(), Optional.of(reason));

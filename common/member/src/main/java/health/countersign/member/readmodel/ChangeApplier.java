@@ -12,7 +12,6 @@ import health.countersign.member.erasure.ErasureApplier;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.ClaimCheckQueue;
 import health.countersign.store.ledger.CommittedChange;
@@ -69,13 +68,13 @@ public record ChangeApplier(LocalMember self, SqlSession session) {
         }
     }
 
-    /** A label can concern care that is already billed, and a claim that becomes confidential can have responses. */
+    /**
+     * A label can concern care that is already billed, and a claim that becomes confidential can have responses. The
+     * check waits in the queue until the consortium has enabled confidential claims.
+     */
     private void scheduleClaimChecks(Header header, Instant now) {
-        if (!header.isPayerRestricted() && self.epoch().allowsConfidentialClaims() && self.isAmong(header.parties())) {
-            new LinkedCardFinder(session)
-                    .of(header.card())
-                    .forEach(card ->
-                            new ClaimCheckQueue(session).schedule(card, now, header.section() == Section.MEDICAL));
+        if (!header.isPayerRestricted() && self.isAmong(header.parties())) {
+            new ClaimCheckQueue(session).schedule(header.card(), now, header.section() == Section.MEDICAL);
         }
     }
 }

@@ -11,6 +11,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.LedgerTransactionPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Rejection;
+import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.member.card.MandatoryRefusalReason;
@@ -177,13 +178,20 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
         return new Report(body, header, stored.state().isFinal());
     }
 
-    private static ObjectNode head(ChangeId change, Header header, ProposalState state) {
+    private ObjectNode head(ChangeId change, Header header, ProposalState state) {
         ObjectNode body = JSON.objectNode().put("change", change.hex());
         body.put("card", header.card().value()).put("section", header.section().wire());
         body.put("author", header.author().value()).put("state", state.wire()).put("final", state.isFinal());
         body.put("policy", header.policy()).put("deadline", header.deadline().toString());
         ArrayNode requires = body.putArray("requires");
         header.dependencies().stream().sorted().forEach(need -> requires.add(need.hex()));
+        if (header.isConfidentialClaim() && !header.isWithheldFrom(self.id())) {
+            RestrictedAudience audience = header.audience().orElseThrow();
+            ArrayNode readers = body.putObject("confidential")
+                    .put("level", audience.level().code())
+                    .putArray("readers");
+            audience.members().forEach(member -> readers.add(member.value()));
+        }
         return body;
     }
 

@@ -10,12 +10,14 @@ import health.countersign.member.submit.Submitter;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.ClaimCheckQueue;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +53,9 @@ public record ClaimRestrictionProposer(
         periodicTasks.every(
                 Duration.ofMillis(500),
                 "make billed care confidential",
-                () -> caughtUp.getAsBoolean() ? checkDueCards() : Future.succeededFuture());
+                () -> caughtUp.getAsBoolean() && self.epoch().allowsConfidentialClaims()
+                        ? checkDueCards()
+                        : Future.succeededFuture());
     }
 
     private Future<?> checkDueCards() {
@@ -60,7 +64,7 @@ public record ClaimRestrictionProposer(
     }
 
     private Future<Void> check(ClaimCheckQueue.DueCheck check) {
-        return store.read(session -> planner(session, check).hasPendingChange())
+        return store.read(session -> planners(session, check).anyMatch(ClaimRestrictionPlanner::hasPendingChange))
                 .compose(pending -> pending ? Future.succeededFuture(Optional.of(PENDING_DELAY)) : proposeAll(check))
                 .otherwise(failure -> {
                     PeriodicTaskScheduler.logFailure("check whether a card's claims are confidential", failure);
@@ -74,14 +78,16 @@ public record ClaimRestrictionProposer(
 
     /** Returns the delay until the next check. A card stays in the queue until a check finds nothing to do. */
     private Future<Optional<Duration>> proposeAll(ClaimCheckQueue.DueCheck check) {
-        return store.read(session -> planner(session, check).candidates())
+        return store.read(session -> planners(session, check)
+                        .flatMap(planner -> planner.candidates().stream())
+                        .toList())
                 .compose(candidates -> check.labeled()
                         ? citations.reassess(candidates, clock.instant())
                         : Future.succeededFuture(candidates))
                 .compose(assessed -> SequentialFutures.map(
                         assessed,
-                        candidate -> store.read(
-                                        session -> planner(session, check).plan(candidate))
+                        candidate -> store.read(session ->
+                                        new ClaimRestrictionPlanner(self, session, candidate.card()).plan(candidate))
                                 .compose(changes -> SequentialFutures.each(changes, this::propose)
                                         .map(!changes.isEmpty()))))
                 .map(proposed -> proposed.contains(true) ? Optional.of(REFUSAL_DELAY) : Optional.<Duration>empty());
@@ -107,7 +113,8 @@ public record ClaimRestrictionProposer(
                 });
     }
 
-    private ClaimRestrictionPlanner planner(SqlSession session, ClaimCheckQueue.DueCheck check) {
-        return new ClaimRestrictionPlanner(self, session, check.card());
+    private Stream<ClaimRestrictionPlanner> planners(SqlSession session, ClaimCheckQueue.DueCheck check) {
+        return new LinkedCardFinder(session)
+                .of(check.card()).stream().map(card -> new ClaimRestrictionPlanner(self, session, card));
     }
 }

@@ -3,9 +3,12 @@ package health.countersign.member.submit;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.citation.RestrictedCareFinder;
 import health.countersign.member.claim.BillingOfficeResolver;
 import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.platform.auth.PrivacyMode;
@@ -18,9 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Selects the readers of a confidential claim: its author, the treating organization, its office and the payer. */
 record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, PrivacyMode mode, Instant now) {
+    private static final Set<String> VOID_STATUSES = Set.of("cancelled", "aborted", "entered-in-error");
 
     /**
      * Returns the audience of the change, or empty if the change is not a confidential claim.
@@ -34,8 +39,7 @@ record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver co
             return Optional.empty();
         }
         if (!epoch.allowsConfidentialClaims()) {
-            if (mode == PrivacyMode.STRICT
-                    && submission.care().confidential().values().stream().anyMatch(ConfidentialCare::certain)) {
+            if (mode == PrivacyMode.STRICT && statesRestrictedFact(submission)) {
                 throw ConfidentialCare.featureMissing();
             }
             return Optional.empty();
@@ -59,6 +63,22 @@ record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver co
         return parts.keySet().stream().flatMap(Optional::stream).findFirst();
     }
 
+    private boolean statesRestrictedFact(Submission submission) {
+        return IntStream.range(0, submission.entries().size()).anyMatch(index -> {
+            String name = submission.entries().get(index).name();
+            ConfidentialCare care = submission.care().confidential().get(name);
+            return care != null
+                    && care.certain()
+                    && !isVoid(name, submission.resources().get(index));
+        });
+    }
+
+    /** An entry that is already shared must remain voidable after its care has been labeled. */
+    private boolean isVoid(String name, JsonNode resource) {
+        return VOID_STATUSES.contains(resource.path("status").asText())
+                && context.card().stored(FhirReference.of(name)).isPresent();
+    }
+
     private ChangeAudience audience(ConfidentialCare care, JsonNode resource, Parties parties) {
         Submission submission = context.submission();
         Set<OrganizationId> readers = new HashSet<>(care.readers());
@@ -66,10 +86,10 @@ record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver co
         readers.addAll(
                 new BillingOfficeResolver(context.self(), context.session(), now).of(submission.card(), care.level()));
         readers.addAll(PayerAudienceSelector.payersOfConfidential(epoch, context, resource, parties));
-        List<Organization> members = epoch.readers(submission.section(), parties).stream()
-                .filter(readers::contains)
-                .flatMap(member -> epoch.document().organization(member).stream())
-                .toList();
+        if (!care.certain() && members(readers, parties).size() < 2) {
+            onlyAuthorOfRestrictedCare().ifPresent(readers::add);
+        }
+        List<Organization> members = members(readers, parties);
         if (members.size() < 2) {
             throw new ProblemException(
                     422,
@@ -79,5 +99,22 @@ record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver co
                             + " or record a Consent that names the billing office as a reader of restricted entries.");
         }
         return new ChangeAudience(care.level(), members);
+    }
+
+    private List<Organization> members(Set<OrganizationId> readers, Parties parties) {
+        return epoch.readers(context.submission().section(), parties).stream()
+                .filter(readers::contains)
+                .flatMap(member -> epoch.document().organization(member).stream())
+                .toList();
+    }
+
+    /** An organization that wrote all restricted entries learns no restricted fact from a claim, so it may approve. */
+    private Optional<OrganizationId> onlyAuthorOfRestrictedCare() {
+        List<OrganizationId> authors = new RestrictedCareFinder(context.session())
+                .of(context.submission().card()).values().stream()
+                        .map(Header::author)
+                        .distinct()
+                        .toList();
+        return authors.size() == 1 ? Optional.of(authors.get(0)) : Optional.empty();
     }
 }

@@ -55,8 +55,10 @@ public final class ConfidentialCareResolver {
     private final Map<ChangeId, Optional<Header>> headers = new HashMap<>();
     private final Map<String, ConfidentialCare> found = new HashMap<>();
 
-    /** The confidential entries by their identifiers and authorization numbers. It is loaded on demand. */
-    private Map<String, ConfidentialCare> byNumber;
+    /** The confidential entries by their identifiers and authorization numbers. Stored ones are added on demand. */
+    private final Map<String, ConfidentialCare> byNumber = new HashMap<>();
+
+    private boolean hasStoredNumbers;
 
     private ConfidentialCareResolver(LocalMember self, SqlSession session, Submission submission) {
         this.self = self;
@@ -101,7 +103,11 @@ public final class ConfidentialCareResolver {
                         inherited)
                 .flatMap(each -> each)
                 .reduce(ConfidentialCare::merge)
-                .ifPresent(care -> found.put(name, care.merge(care.withReaders(treating(resource)))));
+                .map(care -> care.merge(care.withReaders(treating(resource))))
+                .ifPresent(care -> {
+                    found.put(name, care);
+                    addNumbers(resource, care);
+                });
     }
 
     /** Each entry gets its own payer, because a secondary claim is no concern of the primary payer. */
@@ -181,8 +187,8 @@ public final class ConfidentialCareResolver {
     }
 
     private Map<String, ConfidentialCare> byNumber() {
-        if (byNumber == null) {
-            byNumber = new HashMap<>();
+        if (!hasStoredNumbers) {
+            hasStoredNumbers = true;
             for (CardId card : new LinkedCardFinder(session).of(submission.card())) {
                 Stream.of("Claim", "ClaimResponse", "ExplanationOfBenefit", "Invoice", "ChargeItem", "Account")
                         .flatMap(type -> Stream.concat(
@@ -191,11 +197,6 @@ public final class ConfidentialCareResolver {
                         .forEach(entry -> ofChange(entry.change())
                                 .forEach(care -> addNumbers(FhirJsonCodec.read(entry.body()), care)));
             }
-        }
-        for (int index = 0; index < submission.entries().size(); index++) {
-            JsonNode resource = submission.resources().get(index);
-            Optional.ofNullable(found.get(submission.entries().get(index).name()))
-                    .ifPresent(care -> addNumbers(resource, care));
         }
         return byNumber;
     }

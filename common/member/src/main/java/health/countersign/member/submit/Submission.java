@@ -51,7 +51,6 @@ public record Submission(
         entries = List.copyOf(entries);
         resources = List.copyOf(resources);
         facts = Set.copyOf(facts);
-
         bases = Map.copyOf(bases);
         requires = Set.copyOf(requires);
         if (deadline.isNegative() || deadline.isZero() || deadline.compareTo(Header.MAX_DEADLINE) > 0) {

@@ -19,6 +19,7 @@ import health.countersign.platform.http.Problems;
 import health.countersign.platform.settings.Secret;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -143,6 +145,45 @@ class RemoteCitationFetcherTest {
         assertThat(clinic.requests).hasSize(12);
     }
 
+    @Test
+    void unavailableAuthorOfRestrictedEntriesDelaysOnlyVisitsThatNobodyElseFinds() {
+        hospital.visitStatus = 503;
+        assertThat(await(searchVisits().map("").otherwise(Throwable::getMessage)))
+                .contains("hospital-a", "503");
+
+        clinic.visits = List.of(new BillableVisit("Encounter/e1", "2026-02-01"));
+        assertThat(await(searchVisits()).visits()).isEqualTo(clinic.visits);
+        assertThat(hospital.requests).hasSize(2);
+    }
+
+    @Test
+    void earlierReleaseLeavesAClaimCheckUnanswered() {
+        hospital.supportsBatches = false;
+        ClaimCheck check =
+                new ClaimCheck(List.of(new ClaimedFacts(List.of("Encounter/e1"), List.of(), List.of())), false);
+
+        Optional<?> answer = await(onContext(() -> peers.check(new OrganizationId("hospital-a"), check, options())));
+
+        assertThat(answer).isEmpty();
+    }
+
+    private Future<VisitSearchResult> searchVisits() {
+        MedicalReaderList readers = new MedicalReaderList(
+                READERS.organizations(), Optional.empty(), List.of(new OrganizationId("hospital-a")));
+        BillableVisitQuery query = BillableVisitQuery.of(
+                MultiMap.caseInsensitiveMultiMap().add("from", "2026-02-01").add("author", "clinic"));
+        return onContext(() -> peers.visits(readers, query, options()));
+    }
+
+    private RemoteCitationClient.Options options() {
+        return peers.options(CARD, Optional.empty(), Cancellation.NEVER);
+    }
+
+    private <T> Future<T> onContext(Supplier<Future<T>> work) {
+        return Future.future(result -> context.runOnContext(
+                v -> Future.succeededFuture().compose(started -> work.get()).onComplete(result)));
+    }
+
     private PeerCitationService peers(Duration timeout) {
         PeerServiceCallSettings settings = new PeerServiceCallSettings(
                 Map.of("hospital-a", hospital.uri(), "clinic", clinic.uri()),
@@ -166,9 +207,7 @@ class RemoteCitationFetcherTest {
     }
 
     private Future<List<Citation>> fetch(RemoteCitationFetcher fetcher, List<CareReference> care) {
-        return Future.future(result -> context.runOnContext(v -> Future.succeededFuture()
-                .compose(started -> fetcher.fetch(CARD, READERS, care))
-                .onComplete(result)));
+        return onContext(() -> fetcher.fetch(CARD, READERS, care));
     }
 
     private static Problem problem(Future<?> result) {

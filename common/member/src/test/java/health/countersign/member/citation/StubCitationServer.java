@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntPredicate;
 
@@ -30,6 +31,9 @@ final class StubCitationServer {
     volatile int missingStatus = 409;
     /** Selects the requests that get no response, by their number. The first request has the number 1. */
     volatile IntPredicate hold = number -> false;
+
+    volatile int visitStatus = 200;
+    volatile List<BillableVisit> visits = List.of();
 
     private final int port;
 
@@ -58,7 +62,11 @@ final class StubCitationServer {
     }
 
     private void respond(HttpServerRequest request, Buffer body) {
-        if (request.method().equals(HttpMethod.GET)) {
+        if (request.path().endsWith("/visits")) {
+            request.response()
+                    .setStatusCode(visitStatus)
+                    .end(Json.encode(new VisitSearchResult(visits, Optional.empty()).tree()));
+        } else if (request.method().equals(HttpMethod.GET)) {
             request.response().end(Json.encode(citation(request.getParam("reference"))));
         } else if (supportsBatches) {
             List<Object> results = body.toJsonObject().getJsonArray("entries").stream()

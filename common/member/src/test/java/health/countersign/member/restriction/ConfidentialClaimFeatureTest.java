@@ -14,6 +14,7 @@ import health.countersign.member.citation.VisitSearchResult;
 import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.member.submit.BilledCare;
 import health.countersign.member.submit.Submission;
+import health.countersign.store.ledger.ClaimCheckQueue;
 import io.vertx.core.MultiMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,27 @@ class ConfidentialClaimFeatureTest extends RestrictionTestBase {
 
         consortium.useLegacyPrivacy(OFFICE);
         assertThat(member(OFFICE).sign(claim).proposal().header().audience()).isEmpty();
+    }
+
+    @Test
+    void sharedClaimCanBeVoidedAfterItsCareIsLabeled() {
+        write(OFFICE, ClaimTestBase.claim("c1", INSURER));
+        ConfidentialCare care = new ConfidentialCare(Confidentiality.RESTRICTED, Set.of(), true);
+
+        write(
+                OFFICE,
+                update(OFFICE, ClaimTestBase.entry("Claim", "c1", "'status':'cancelled'"))
+                        .withCare(new BilledCare(List.of(), Map.of("Claim/c1", care))));
+    }
+
+    @Test
+    void labelSchedulesACheckOfTheClaimsBeforeTheFeatureIsEnabled() {
+        write(A, labeled("R", InMemoryConsortium.observation("o1", "final")));
+
+        List<ClaimCheckQueue.DueCheck> due =
+                member(OFFICE).read(session -> new ClaimCheckQueue(session).due(InMemoryConsortium.NOW, 2));
+
+        assertThat(due).singleElement().matches(check -> check.card().equals(card) && check.labeled());
     }
 
     @Test

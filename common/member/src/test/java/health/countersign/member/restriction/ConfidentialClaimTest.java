@@ -88,6 +88,98 @@ class ConfidentialClaimTest extends ClaimTestBase {
     }
 
     @Test
+    void billerThatCannotReadTheClaimCannotBillItsCareAgain() {
+        open(A, B, OFFICE, INSURER);
+        write(A, entry("Encounter", "e1", "'status':'finished','subject':{'reference':'Patient/p1'}"));
+        write(OFFICE, cited(labeled("R", entry("Claim", "c1", ACTIVE, VISIT, insurer(INSURER)))));
+
+        ProposalSubmitted again = member(B).sign(cited(entry("Claim", "c2", ACTIVE, VISIT, insurer(INSURER))));
+
+        assertThat(refusal(INSURER, again)).contains("billed-twice");
+        assertThat(refusal(OFFICE, again)).contains("billed-twice");
+        assertThat(member(A).self().epoch().resolve(again.proposal().header()).satisfiedBy(ids(A, CLINIC, SECOND)))
+                .isFalse();
+    }
+
+    @Test
+    void confidentialClaimCannotRepeatAnOrdinaryOne() {
+        open(A, B, OFFICE, INSURER);
+        write(A, entry("Encounter", "e1", "'status':'finished','subject':{'reference':'Patient/p1'}"));
+        write(OFFICE, cited(entry("Claim", "c1", ACTIVE, VISIT, insurer(INSURER))));
+
+        ProposalSubmitted again =
+                member(OFFICE).sign(cited(labeled("R", entry("Claim", "c2", ACTIVE, VISIT, insurer(INSURER)))));
+
+        assertThat(refusal(INSURER, again)).contains("billed-twice");
+    }
+
+    @Test
+    void laterPartyGetsNoVersionOfAPayerRestrictedClaimThatBecameConfidential() {
+        open(A, B, OFFICE, INSURER, SECOND);
+        ProposalSubmitted shared = write(OFFICE, InMemoryConsortium.change(card, claimOver(1), claimOver(2)));
+        ProposalSubmitted single = write(OFFICE, claimOver(3));
+        write(OFFICE, marked(OFFICE, claimOver(1), true));
+        write(OFFICE, marked(OFFICE, claimOver(3), true));
+        write(A, handover(A, true, A, B, CLINIC, OFFICE, INSURER, SECOND));
+        exchangeKeys();
+        exchangeKeys();
+
+        List<String> stored = member(CLINIC)
+                .read(session -> session.list("SELECT id FROM entries WHERE type = 'Claim'", row -> row.getString(1)));
+        List<?> missing = member(CLINIC).read(session -> new MissingContentTable(session).of(card));
+        assertThat(List.of(shared, single))
+                .allMatch(change -> change.proposal().header().isPayerRestricted());
+        assertThat(stored).containsExactly("c2");
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void claimWithTheNumberOfAConfidentialAuthorizationOnALinkedCardIsConfidential() {
+        open(A, B, OFFICE, INSURER);
+        write(OFFICE, labeled("R", entry("Claim", "c1", "'use':'preauthorization'", insurer(INSURER))));
+        write(INSURER, entry("ClaimResponse", "r1", "'request':{'reference':'Claim/c1'},'preAuthRef':'PA7'"));
+        openLinked(A, B, OFFICE, INSURER);
+        String authorized = "'insurance':[{'sequence':1,'focal':true,'preAuthRef':['PA7']}]";
+
+        ProposalSubmitted claim =
+                member(OFFICE).sign(update(OFFICE, entry("Claim", "c2", authorized, insurer(INSURER))));
+
+        assertThat(claim.proposal().header().isConfidentialClaim()).isTrue();
+    }
+
+    @Test
+    void chargeForARestrictedVisitIsReadByTheHospitalAndItsOffice() {
+        open(A, B, OFFICE, INSURER);
+        write(A, labeled("R", entry("Encounter", "e1", "'status':'finished','subject':{'reference':'Patient/p1'}")));
+
+        assertThat(readers(write(A, charge("'context':{'reference':'Encounter/e1'}"))))
+                .containsExactly(A, OFFICE);
+    }
+
+    @Test
+    void doubtfulChargeWithoutABillingOfficeIsApprovedByTheAuthorOfTheRestrictedEntries() {
+        open(A, B, CLINIC, INSURER);
+        writeRestrictedDiagnosis(ICD, "F11.20");
+        Content.Entry charge = charge("'code':{'text':'x'}");
+
+        assertRejected(B, marked(B, charge, true), "policy-unsatisfiable");
+        assertThat(readers(write(B, marked(B, charge, false)))).containsExactly(A, B);
+    }
+
+    private static Content.Entry claimOver(int total) {
+        return entry("Claim", "c" + total, "'total':{'value':%d}".formatted(total), insurer(INSURER));
+    }
+
+    private static Content.Entry charge(String field) {
+        return entry("ChargeItem", "i1", "'status':'billable','subject':{'reference':'Patient/p1'}", field);
+    }
+
+    private Submission marked(String author, Content.Entry entry, boolean certain) {
+        ConfidentialCare care = new ConfidentialCare(Confidentiality.RESTRICTED, Set.of(), certain);
+        return update(author, entry).withCare(new BilledCare(List.of(), Map.of(entry.name(), care)));
+    }
+
+    @Test
     void headerApprovalsAloneDoNotCommitAPayersPayment() {
         billRestrictedVisit();
         Header payment = write(INSURER, aboutClaim("PaymentNotice")).proposal().header();

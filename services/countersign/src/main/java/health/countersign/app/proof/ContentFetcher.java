@@ -88,7 +88,8 @@ public record ContentFetcher(RestClient api, boolean includesRestricted) {
             }
             if (entries.isEmpty()) {
                 closed++;
-            } else if (!includesRestricted && hasLabel(entries) && isRestricted(card, id)) {
+            } else if (!includesRestricted
+                    && (change.containsKey("confidential") || (hasLabel(entries) && isRestricted(card, id)))) {
                 restricted++;
             } else {
                 contents.add(fetchWhole(card, id, entries.size()).orElseGet(() -> fetchMasked(card, id)));
@@ -112,7 +113,7 @@ public record ContentFetcher(RestClient api, boolean includesRestricted) {
 
     /**
      * Returns whether the header of a change has an audience. A label alone is not conclusive, because it has no effect
-     * outside the medical section, or before the consortium has enabled restrictions.
+     * on some resource types, or before the consortium has enabled restrictions.
      */
     private boolean isRestricted(CardId card, ChangeId change) {
         Response proof = get("/v1/cards/%s/changes/%s/proof".formatted(card, change));

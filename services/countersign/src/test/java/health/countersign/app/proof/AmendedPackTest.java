@@ -16,12 +16,10 @@ import health.countersign.domain.Batch;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.ErasureScope;
 import health.countersign.domain.Header;
 import health.countersign.domain.HeaderExtensions;
 import health.countersign.domain.Parties;
-import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewScope;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
@@ -108,7 +106,7 @@ class AmendedPackTest {
         fixture.first.enter(hiding);
         fixture.restrictions
                 .startSections(fixture.lane)
-                .add(withHeaderApprovalsOnly(fixture.restrictions.restricted()))
+                .add(RestrictedLaneFixture.withHeaderApprovalsOnly(fixture.restrictions.restricted()))
                 .enter(hiding)
                 .add(fixture.restrictions.restricted(), fixture.restrictions.exclusion());
 
@@ -159,6 +157,16 @@ class AmendedPackTest {
         assertThat(verifyWithBoth(fixture.pack(), ExitCode.OK)).anyMatch(line -> line.contains("restricted (N)"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, quorum", "false, form form"})
+    void confidentialClaimNeedsTheFeatureAndTheApprovalOfAReader(boolean enabled, String flaws) throws Exception {
+        AmendedConsortiumFixture fixture = advancedTo(RestrictedLaneFixture.WITHOUT_FEATURE);
+        TestLaneBuilder lane = fixture.restrictions.addConfidentialClaims(fixture.lane, enabled);
+        fixture.first.enter(lane.epoch().epoch().amendment().orElseThrow());
+
+        assertThat(String.join(" ", flawCodes(fixture))).isEqualTo(flaws);
+    }
+
     @Test
     void bothVerifiersRejectMalformedRestrictions() throws Exception {
         AmendedConsortiumFixture fixture = advancedTo(WITH_FEATURE);
@@ -187,14 +195,6 @@ class AmendedPackTest {
 
         assertThat(ofClinic.value()).isEqualTo("00000000-f7e3-86c6-8d97-166889e8567a");
         assertThat(flawCodes(fixture)).containsExactly("author");
-    }
-
-    /** Keeps only the approvals of the parties outside the audience, which are enough to satisfy the policy. */
-    private static EndorsedChange withHeaderApprovalsOnly(EndorsedChange change) {
-        List<Approval> approvals = change.approvals().stream()
-                .filter(approval -> approval.basis() == ReviewScope.HEADER)
-                .toList();
-        return new EndorsedChange(change.proposal(), approvals, List.of());
     }
 
     private static AmendedConsortiumFixture advancedTo(TestEpoch epoch) {

@@ -6,3 +6,6 @@ CREATE TABLE claim_checks (
     labeled INTEGER NOT NULL
 ) ${clustered};
 CREATE INDEX claim_checks_due ON claim_checks (due);
+
+-- Earlier releases shared claims whatever they stated.
+INSERT INTO claim_checks (card, due, labeled) SELECT DISTINCT card, 0, 1 FROM restricted_entries WHERE section = 'medical';

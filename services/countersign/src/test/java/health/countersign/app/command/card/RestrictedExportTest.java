@@ -77,6 +77,17 @@ class RestrictedExportTest {
     }
 
     @Test
+    void leavesOutAConfidentialClaimThatHasNoLabel() throws IOException {
+        JsonObject claim = serve(restricted, "N").put("confidential", json("{level: 'V', readers: []}"));
+        service.overrides.put(
+                "/v1/cards/%s/history".formatted(card),
+                JsonObject.of("changes", List.of(claim)).encode());
+
+        assertThat(export(false)).isEmpty();
+        assertThat(export(true)).containsExactly(restricted.id());
+    }
+
+    @Test
     void includesRestrictedContentOnRequest() throws IOException {
         assertThat(export(true)).containsExactly(ordinary.id(), onlyLabeled.id(), restricted.id());
         assertThat(output.toString()).doesNotContain("--restricted");

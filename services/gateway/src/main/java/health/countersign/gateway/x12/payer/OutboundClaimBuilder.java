@@ -55,9 +55,10 @@ record OutboundClaimBuilder(ClaimIntake intake) {
         return version.path("status").asText().equals("active");
     }
 
+    /** Also removes the tags, with which the server marks the confidential version. No 837 contains them. */
     private static JsonNode withoutVersion(JsonNode version) {
         ObjectNode copy = version.deepCopy();
-        copy.withObject("/meta").remove(List.of("versionId", "lastUpdated"));
+        copy.withObject("/meta").remove(List.of("versionId", "lastUpdated", "tag"));
         return copy;
     }
 
