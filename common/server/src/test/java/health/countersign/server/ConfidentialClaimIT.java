@@ -54,8 +54,12 @@ class ConfidentialClaimIT extends MemberApiTestBase {
         assertThat(readers(claim)).containsExactly(HOSPITAL, OFFICE, INSURER);
         JsonObject meta = read(INSURER, path(claim)).getJsonObject("meta");
         assertThat(meta.getJsonArray("tag").getJsonObject(0).getString("code")).isEqualTo("confidential");
-        assertThat(proposal(OFFICE, meta.getString("versionId")).getJsonObject("confidential").getString("level")).isEqualTo("R");
-        assertThat(proposal(CLINIC, meta.getString("versionId")).containsKey("confidential")).isFalse();
+        assertThat(proposal(OFFICE, meta.getString("versionId"))
+                        .getJsonObject("confidential")
+                        .getString("level"))
+                .isEqualTo("R");
+        assertThat(proposal(CLINIC, meta.getString("versionId")).containsKey("confidential"))
+                .isFalse();
     }
 
     @Test

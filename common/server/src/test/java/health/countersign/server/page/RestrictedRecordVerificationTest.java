@@ -49,7 +49,6 @@ class RestrictedRecordVerificationTest {
     @Test
     void browserVerifiesRestrictionsLikeVerifier() throws Exception {
         EndorsedChange exclusion = CHANGES.exclusion();
-
         TestLaneBuilder misstated = addUnchecked(
                 start(WITH_FEATURE),
                 CHANGES.approvedOnlyBy(HOSPITAL_B, ReviewScope.CONTENT),
@@ -84,7 +83,6 @@ class RestrictedRecordVerificationTest {
                 "hidingTooEarly",
                         WITHOUT_FEATURE.amend().hidingWithheld().agreed().tree());
         Files.write(directory.resolve("input.json"), CanonicalJson.bytes(input));
-
         assertThat(NodeJsModuleRunner.withVerifier(directory, SCRIPT).run(SCRIPT, List.of()))
                 .isEmpty();
     }
