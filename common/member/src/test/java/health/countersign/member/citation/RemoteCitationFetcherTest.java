@@ -160,7 +160,7 @@ class RemoteCitationFetcherTest {
     void earlierReleaseLeavesAClaimCheckUnanswered() {
         hospital.supportsBatches = false;
         ClaimCheck check =
-                new ClaimCheck(List.of(new ClaimedFacts(List.of("Encounter/e1"), List.of(), List.of())), false);
+                new ClaimCheck(List.of(new ClaimedFacts(List.of("Encounter/e1"), List.of(), List.of(), "")), false);
 
         Optional<?> answer = await(onContext(() -> peers.check(new OrganizationId("hospital-a"), check, options())));
 
