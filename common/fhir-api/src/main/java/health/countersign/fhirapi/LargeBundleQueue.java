@@ -6,6 +6,7 @@ import health.countersign.platform.http.ConcurrencyLimiter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,12 @@ final class LargeBundleQueue<T> {
      *
      * @param options the method, the URI and the relevant headers
      */
-    record Request(Caller caller, List<String> options, Buffer body) {}
+    record Request(Caller caller, List<String> options, Buffer body) {
+        Request {
+            // A repetition arrives later, and must still be equal to the request that it repeats.
+            caller = caller.at(Instant.EPOCH);
+        }
+    }
 
     private record Started<T>(Request request, Cancellation cancellation, Future<T> result) {}
 

@@ -54,7 +54,7 @@ class LargeBundleQueueTest {
         send("a", gone::get);
         gone.set(true);
 
-        Future<String> repeated = send("a", Cancellation.NEVER);
+        Future<String> repeated = send(CALLER.at(Instant.EPOCH.plusSeconds(60)), "a", 70_000, Cancellation.NEVER);
         started.get(0).result().complete("written");
 
         assertThat(started).hasSize(1);

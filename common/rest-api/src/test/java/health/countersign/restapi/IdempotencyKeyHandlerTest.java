@@ -1,6 +1,7 @@
 package health.countersign.restapi;
 
 import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
@@ -18,6 +19,7 @@ import health.countersign.store.TestStoreFactory;
 import health.countersign.store.proposal.ProposalOutbox;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -28,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,6 +45,9 @@ class IdempotencyKeyHandlerTest {
     private final Vertx vertx = Vertx.vertx();
     private final WebClient client = WebClient.create(vertx);
     private final AtomicInteger submitted = new AtomicInteger();
+
+    /** Holds back the submissions, if a test replaces it with an incomplete future. */
+    private volatile Future<Void> released = Future.succeededFuture();
     private Database database;
     private int port;
 
@@ -81,8 +87,7 @@ class IdempotencyKeyHandlerTest {
         ApiResponse response = ApiResponse.json(
                         202, new JsonObject().put("number", number).toBuffer())
                 .with("location", "/v1/proposals/" + number);
-        return vertx.timer(100)
-                .compose(v -> store.write(session -> {
+        return released.compose(v -> store.write(session -> {
                     responseRecorder.store(session, CHANGE, response);
                     return response;
                 }));
@@ -116,11 +121,14 @@ class IdempotencyKeyHandlerTest {
     @Test
     void rejectsConcurrentRepeatAndKeyReuse() {
         submitted.set(1);
-        Future<HttpResponse<Buffer>> running = request("a", "k");
-        HttpResponse<Buffer> meanwhile = send("a", "k");
-        await(running);
+        Promise<Void> release = Promise.promise();
+        released = release.future();
+        List<Future<HttpResponse<Buffer>>> concurrent = List.of(request("a", "k"), request("a", "k"));
+        until(() -> submitted.get() == 3);
+        release.complete();
 
-        assertThat(code(meanwhile)).isEqualTo("409 idempotency-running");
+        assertThat(concurrent.stream().map(response -> code(await(response))))
+                .containsExactlyInAnyOrder("202 null", "409 idempotency-running");
         assertThat(code(send("b", "k"))).isEqualTo("422 idempotency-mismatch");
         assertThat(code(send("a", "é"))).isEqualTo("400 malformed");
     }
