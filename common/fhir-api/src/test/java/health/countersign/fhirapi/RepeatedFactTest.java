@@ -128,18 +128,18 @@ class RepeatedFactTest {
     }
 
     @Test
-    void listLosesOnlyTheDisplayOfALabeledEntry() {
+    void listThatNamesALabeledEntryIsLabeledIfStoredAndLosesTheDisplayIfNew() {
         ObjectNode diagnosis = entry("Condition", "'code':" + HIV);
         String items = "'status':'current','mode':'working','entry':[{'item':{'reference':'Condition/%s',"
                 + "'display':'HIV infection'}}]";
-        ObjectNode list = entry("List", items.formatted(diagnosis.path("id").asText()));
-        send(A, diagnosis, list);
+        String ofDiagnosis = items.formatted(diagnosis.path("id").asText());
+        send(A, diagnosis, entry("List", ofDiagnosis));
 
         send(A, labeled("R", diagnosis));
+        assertThat(server.stored(B)).containsExactly("Patient v1");
 
-        assertThat(server.stored(B, "/entry/0/item/display"))
-                .anyMatch(line -> line.startsWith("List"))
-                .noneMatch(line -> line.contains("HIV"));
+        send(A, entry("List", ofDiagnosis));
+        assertThat(server.stored(B, "/entry/0/item/display")).containsExactly("List v1", "Patient v1");
         assertThat(levels(entry("List", items.formatted("unknown")))).containsExactly("R");
     }
 

@@ -48,6 +48,7 @@ class IdempotencyKeyHandlerTest {
 
     /** Holds back the submissions, if a test replaces it with an incomplete future. */
     private volatile Future<Void> released = Future.succeededFuture();
+
     private Database database;
     private int port;
 
@@ -88,9 +89,9 @@ class IdempotencyKeyHandlerTest {
                         202, new JsonObject().put("number", number).toBuffer())
                 .with("location", "/v1/proposals/" + number);
         return released.compose(v -> store.write(session -> {
-                    responseRecorder.store(session, CHANGE, response);
-                    return response;
-                }));
+            responseRecorder.store(session, CHANGE, response);
+            return response;
+        }));
     }
 
     @AfterEach

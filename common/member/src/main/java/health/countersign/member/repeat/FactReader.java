@@ -50,16 +50,17 @@ final class FactReader {
 
     /** Returns the keys of the facts that a resource states, or that it mentions in any element or attachment. */
     Set<String> keysOf(CardId card, JsonNode resource, FactMentionFinder mentions, AttachmentTexts texts) {
-        Set<String> keys = mentions.keysIn(withoutRemovableDisplays(card, resource), texts.of(resource));
+        Set<String> keys = mentions.keysIn(resource, texts.of(resource));
         factsOf(card, resource).forEach(fact -> keys.addAll(fact.keys()));
         return keys;
     }
 
     /**
      * Drops the displays of references to medical entries. If such an entry is restricted, the reference loses its
-     * display, so a list or a visit need not be withheld as a whole.
+     * display, so a new list or visit need not be withheld as a whole. Do not use this method for a version that is
+     * already shared: only a label keeps such a version from guardians and later readers.
      */
-    private JsonNode withoutRemovableDisplays(CardId card, JsonNode resource) {
+    JsonNode withoutRemovableDisplays(CardId card, JsonNode resource) {
         List<String> pointers = FoundReference.in(resource)
                 .filter(found -> found.reference().isLocal()
                         && resource.at(found.pointer()).has("display"))

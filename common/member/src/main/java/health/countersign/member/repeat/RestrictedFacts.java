@@ -71,7 +71,7 @@ final class RestrictedFacts {
     }
 
     Set<String> keysOf(CardId card, JsonNode resource, AttachmentTexts texts) {
-        return reader.keysOf(card, resource, mentions, texts);
+        return reader.keysOf(card, reader.withoutRemovableDisplays(card, resource), mentions, texts);
     }
 
     /** Returns the highest level of the confidential facts with the given keys. Add all resources first. */
