@@ -106,6 +106,7 @@ abstract class BulkExportFixture extends InMemoryConsortiumTestBase {
                 new AccessAuditor(store, clock),
                 PrivacyMode.STRICT);
         FhirApi api = new FhirApi(member, Settings.of(FhirSettings.class, Map.of("bulk-export", bulkExport)));
+        api.start(vertx).await();
         AuthSettings auth = SingleIssuerSettingsFactory.auth("api", ISSUER, directory.resolve("jwks.json"));
         HttpSettings http = Settings.of(HttpSettings.class, Map.of("host", "127.0.0.1", "port", 0));
         Router router = HttpServerFactory.router(
