@@ -9,7 +9,6 @@ import health.countersign.ledger.Ledger;
 import health.countersign.ledger.LedgerException.LedgerRefused;
 import health.countersign.ledger.Transaction;
 import health.countersign.store.ledger.LaneHeadTable;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,14 +88,6 @@ final class DefectAdvice {
         static void exit(@Return(readOnly = false) List<?> results) {
             HitCounter.hit();
             results = Collections.nCopies(results.size(), Optional.empty());
-        }
-    }
-
-    static final class CompletesWithEmptySet {
-        @OnMethodExit
-        static void exit(@Return(readOnly = false) Future<?> found) {
-            HitCounter.hit();
-            found = found.map(Set.of());
         }
     }
 

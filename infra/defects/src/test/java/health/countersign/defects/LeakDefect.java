@@ -28,8 +28,8 @@ enum LeakDefect {
             "decrypted change"),
     KEEP_ERASED_MESSAGES(
             "A gateway does not erase the messages of an erased section.",
-            "gateway.delivery.ErasureClient#findErased(List)",
-            DefectAdvice.CompletesWithEmptySet.class,
+            "gateway.delivery.ErasureClient#mustErase(Query, String)",
+            DefectAdvice.DoesNothing.class,
             "erased-section/HL7V2_RESULT at hospital-a (JOURNAL)",
             "journal.contents.content"),
     KEEP_MEMBER_IDS(
@@ -40,7 +40,7 @@ enum LeakDefect {
             "audit.read_records.what"),
     TAKE_A_RELATIVE_FOR_THE_PATIENT(
             "A relative's SMART token counts as the patient's own.",
-            "platform.auth.TokenUser#isGuardian(Optional)",
+            "platform.auth.TokenUser#isGuardian(Optional, boolean)",
             DefectAdvice.DoesNothing.class,
             "arrival/REST at hospital-a (GUARDIAN)",
             "as relative");
