@@ -108,6 +108,8 @@ class ProviderDirectoryIT {
     void packHasTheProvidersOfItsOwnContentsOnly() throws Exception {
         String patient = UUID.randomUUID().toString();
         write("POST", "/fhir", visit("transaction", patient, "kanariedoctor"));
+        // A new provider that only a restricted entry uses would not reach the directory at all.
+        write("POST", "/fhir/Practitioner", doctor("kanariesecret"));
         JsonObject restricted = visit("transaction", patient, "kanariesecret");
         restricted
                 .getJsonArray("entry")

@@ -11,7 +11,7 @@ import health.countersign.domain.RestrictedAudience;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.member.card.RestrictedEntryAccess;
-import health.countersign.member.citation.RestrictedCareFinder;
+import health.countersign.member.claim.RestrictedCareFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;

@@ -16,6 +16,7 @@ import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.claim.BillingOfficeResolver;
 import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.claim.RestrictedCareFinder;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;

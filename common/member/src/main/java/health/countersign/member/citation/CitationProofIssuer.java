@@ -14,6 +14,7 @@ import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.claim.BillingOfficeResolver;
 import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.claim.RestrictedCareFinder;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;

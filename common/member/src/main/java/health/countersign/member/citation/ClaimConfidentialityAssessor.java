@@ -11,6 +11,7 @@ import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.claim.BillingOfficeResolver;
 import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.claim.RestrictedCareFinder;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.BilledCare;

@@ -7,6 +7,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.member.card.CardRestrictions;
+import health.countersign.member.claim.RestrictedCareFinder;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;

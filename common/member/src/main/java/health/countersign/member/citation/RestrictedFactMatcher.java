@@ -12,6 +12,7 @@ import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.claim.BillingOfficeResolver;
 import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.claim.RestrictedCareFinder;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.CitableEntryFields;

@@ -1,4 +1,4 @@
-package health.countersign.member.citation;
+package health.countersign.member.claim;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -8,7 +8,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.Section;
 import health.countersign.member.card.RestrictedEntryAccess;
-import health.countersign.member.claim.BillingOfficeResolver;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.RestrictedChangeTable;
@@ -45,7 +44,7 @@ public record RestrictedCareFinder(SqlSession session) {
     }
 
     /** Returns whether a change is a restricted medical change of this organization that the biller may bill. */
-    static boolean mayBill(BillingOfficeResolver offices, OrganizationId biller, Header header) {
+    public static boolean mayBill(BillingOfficeResolver offices, OrganizationId biller, Header header) {
         OrganizationId self = offices.self().id();
         return header.section() == Section.MEDICAL
                 && header.audience().isPresent()
@@ -54,7 +53,7 @@ public record RestrictedCareFinder(SqlSession session) {
     }
 
     /** Returns the highest level of the given restricted changes, or empty if there are none. */
-    static Optional<Confidentiality> highestLevel(Collection<Header> headers) {
+    public static Optional<Confidentiality> highestLevel(Collection<Header> headers) {
         return headers.stream()
                 .flatMap(header -> header.audience().stream())
                 .map(RestrictedAudience::level)
