@@ -144,6 +144,28 @@ class RepeatedFactTest {
     }
 
     @Test
+    void displayOfAReferenceToASharedEntryCanRepeatAFact() {
+        ObjectNode visit = visit("01");
+        send(A, visit, labeled("R", entry("Condition", "'code':" + HIV)));
+        String reference = ",'encounter':{'reference':'Encounter/%s','display':'HIV infection follow-up'}"
+                .formatted(visit.path("id").asText());
+
+        assertThat(levels(entry("Condition", ASTHMA + reference))).containsExactly("R");
+    }
+
+    @Test
+    void describingWordsInTheNameOfADrugAreNotIngredients() {
+        send(
+                A,
+                labeled("R", drug("MedicationStatement", "Abuse-Deterrent 12 HR Oxycodone 15 MG Oral Tablet")),
+                labeled("R", drug("MedicationStatement", "Methadone (generic) oral solution, sugar-free")));
+
+        assertThat(levels(note("text/plain", "Blood sugar normal. No abuse. Generic advice.".getBytes(UTF_8))))
+                .containsExactly("");
+        assertThat(levels(drug("MedicationStatement", "Methadone 5 mg"))).containsExactly("R");
+    }
+
+    @Test
     void allergyIsRepeatedByAnAllergyAndNotByAPrescription() {
         send(A, labeled("R", allergy("Methadone")));
 

@@ -12,9 +12,12 @@ final class IngredientParser {
     private static final Pattern BRAND = Pattern.compile("\\[([^\\[\\]]*)]");
     private static final Pattern SEPARATOR = Pattern.compile("[/+,;()]|\\b(?:and|with)\\b|-");
     private static final Pattern WORD = Pattern.compile("(?<![\\p{L}\\d])\\p{L}{3,}(?![\\p{L}\\d])");
+    /** Properties of a product, such as "sugar-free". */
+    private static final Pattern PROPERTY = Pattern.compile("\\p{L}{1,30}[- ](?:free|deterrent|coated|flavou?red)\\b");
+
     private static final int MIN_LENGTH = 5;
 
-    /** Dose forms, routes and salts. */
+    /** Dose forms, routes, salts and words of instructions. */
     private static final Set<String> QUALIFIERS = words("""
             oral sublingual buccal topical nasal rectal vaginal ophthalmic otic transdermal intramuscular intravenous
             subcutaneous inhalation tab tabs tablet tablets cap caps capsule capsules film patch system injection
@@ -22,7 +25,7 @@ final class IngredientParser {
             spray inhaler cream gel ointment drops implant depot extended delayed immediate release chewable
             disintegrating long acting dose daily hour day hydrochloride hcl sodium potassium calcium sulfate acetate
             citrate maleate tartrate bitartrate succinate fumarate phosphate mesylate besylate carbonate chloride
-            decanoate palmitate lactate""");
+            decanoate palmitate lactate generic brand needed twice morning evening night bedtime weekly monthly""");
 
     /** Ingredients of so many combinations that they say nothing about the drug with which they are combined. */
     private static final Set<String> COMMON_ADDITIONS = words("""
@@ -51,7 +54,8 @@ final class IngredientParser {
     }
 
     private static List<String> ingredients(Stream<String> segments) {
-        return segments.flatMap(SEPARATOR::splitAsStream)
+        return segments.map(segment -> PROPERTY.matcher(segment).replaceAll(""))
+                .flatMap(SEPARATOR::splitAsStream)
                 .map(part -> WORD.matcher(part)
                         .results()
                         .map(MatchResult::group)

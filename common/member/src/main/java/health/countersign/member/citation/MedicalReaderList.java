@@ -20,7 +20,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,12 +62,6 @@ record MedicalReaderList(
                         .toList(),
                 changes.stream().map(StoredProposal.Summary::change).findFirst(),
                 restricting);
-    }
-
-    /** Returns a list without the given organizations. */
-    MedicalReaderList without(Set<OrganizationId> omitted) {
-        return new MedicalReaderList(
-                organizations.stream().filter(id -> !omitted.contains(id)).toList(), latestChange, List.of());
     }
 
     /** Returns a list with only one of the organizations. */

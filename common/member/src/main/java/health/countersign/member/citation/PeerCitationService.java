@@ -109,31 +109,17 @@ final class PeerCitationService {
     }
 
     /**
-     * Searches for visits. The organizations with restricted entries are asked first, because the others do not know
-     * their restricted visits. If one of them is unavailable, only an empty result is an error.
+     * Searches for visits. Every organization with restricted entries must respond, because the others would offer an
+     * ordinary visit of the same day in place of a restricted one.
      */
     Future<VisitSearchResult> visits(MedicalReaderList readers, BillableVisitQuery query, Options options) {
         List<OrganizationId> restricting =
                 readers.restricting().stream().filter(http::hasEndpoint).toList();
-        Map<OrganizationId, Throwable> failures = new HashMap<>();
-        return SequentialFutures.map(
-                        restricting,
-                        author -> visitsAtFirst(readers.only(author), query, options)
-                                .onFailure(failure -> failures.put(author, failure))
-                                .otherwise(VisitSearchResult.NONE))
+        return SequentialFutures.map(restricting, author -> visitsAtFirst(readers.only(author), query, options))
                 .map(results -> VisitSearchResult.merge(results, query))
                 .compose(result -> result.equals(VisitSearchResult.NONE)
-                        ? visitsAtFirst(readers.without(failures.keySet()), query, options)
-                        : Future.succeededFuture(result))
-                .transform(search -> {
-                    boolean found = search.succeeded() && !search.result().equals(VisitSearchResult.NONE);
-                    if (!found && !failures.isEmpty()) {
-                        return Future.failedFuture(failures.values().iterator().next());
-                    }
-                    return search.succeeded()
-                            ? Future.succeededFuture(search.result())
-                            : Future.failedFuture(search.cause());
-                });
+                        ? visitsAtFirst(readers, query, options)
+                        : Future.succeededFuture(result));
     }
 
     /** Returns the first successful response to a search for visits, or the last error if all requests fail. */

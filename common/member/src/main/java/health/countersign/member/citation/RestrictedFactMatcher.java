@@ -8,6 +8,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
+import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.claim.BillingOfficeResolver;
@@ -49,11 +50,15 @@ public final class RestrictedFactMatcher {
 
     private final List<RestrictedFact> facts;
 
+    /** The ids of the originals that are linked to a restricted entry. That entry is compared in their place. */
+    private final Set<String> explainedOriginals = new HashSet<>();
+
     /**
      * A restricted entry.
      *
      * @param ids the entry's id on its card, and its global id
      * @param visitIds the same ids of the entry's Encounter
+     * @param targetIds the ids of all entries to which the entry refers
      * @param onset the start of a Condition as a FHIR dateTime, or an empty string
      * @param isOriginal whether the entry holds an imported message or document
      * @param wasShared whether the entry has an earlier version that was not restricted
@@ -64,6 +69,7 @@ public final class RestrictedFactMatcher {
             Set<String> ids,
             Set<String> visitIds,
             List<ClinicalCode> codes,
+            Set<String> targetIds,
             String onset,
             boolean isOriginal,
             boolean wasShared) {}
@@ -75,16 +81,23 @@ public final class RestrictedFactMatcher {
      */
     RestrictedFactMatcher(SqlSession session, Map<ChangeId, Header> changes) {
         EntryTable entries = new EntryTable(session);
-        List<RestrictedFact> all = changes.entrySet().stream()
+        this.facts = changes.entrySet().stream()
                 .flatMap(change -> entries.of(change.getKey()).stream()
                         .filter(entry -> entries.liveVersions(change.getValue().card(), entry.id(), true).stream()
                                 .anyMatch(live -> live.version().change().equals(entry.change())))
                         .map(entry -> fact(session, change.getValue(), entry)))
                 .toList();
-        // An original is restricted because of the entries that came from it, which can be compared.
-        boolean hasEntries = all.stream().anyMatch(fact -> !fact.isOriginal());
-        this.facts =
-                all.stream().filter(fact -> !(hasEntries && fact.isOriginal())).toList();
+        Set<String> entryIds = new HashSet<>();
+        Set<String> targets = new HashSet<>();
+        facts.stream().filter(fact -> !fact.isOriginal()).forEach(fact -> {
+            entryIds.addAll(fact.ids());
+            targets.addAll(fact.targetIds());
+        });
+        facts.stream()
+                .filter(RestrictedFact::isOriginal)
+                .filter(original -> original.ids().stream().anyMatch(targets::contains)
+                        || original.targetIds().stream().anyMatch(entryIds::contains))
+                .forEach(original -> explainedOriginals.addAll(original.ids()));
     }
 
     /**
@@ -122,6 +135,7 @@ public final class RestrictedFactMatcher {
                         .flatMap(concept -> ClinicalCode.tokens(concept).stream())
                         .map(ClinicalCode::of)
                         .toList(),
+                FoundReference.in(resource).map(found -> found.reference().id()).collect(Collectors.toSet()),
                 ONSET.union(resource).map(JsonNode::asText).findFirst().orElse(""),
                 OriginalLinks.isOriginal(resource),
                 resources.onCard(card, Optional.of(entry.type()), entry.id()).stream()
@@ -144,7 +158,7 @@ public final class RestrictedFactMatcher {
     }
 
     /** One claim, indexed so that comparing it with an entry takes constant time. */
-    private static final class Comparison {
+    private final class Comparison {
         private final ClaimedFacts claim;
         private final boolean committed;
         private final boolean namesVisit;
@@ -199,7 +213,7 @@ public final class RestrictedFactMatcher {
             if (fact.type().equals("Encounter") && !namesVisit) {
                 return false;
             }
-            if (claim.endsBefore(fact.onset())) {
+            if (claim.endsBefore(fact.onset()) || fact.ids().stream().anyMatch(explainedOriginals::contains)) {
                 return true;
             }
             if (fact.codes().stream().flatMap(ClinicalCode::neighborhoods).anyMatch(neighborhoods::contains)) {

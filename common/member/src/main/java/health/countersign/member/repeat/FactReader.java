@@ -56,9 +56,9 @@ final class FactReader {
     }
 
     /**
-     * Drops the displays of references to medical entries. If such an entry is restricted, the reference loses its
-     * display, so a new list or visit need not be withheld as a whole. Do not use this method for a version that is
-     * already shared: only a label keeps such a version from guardians and later readers.
+     * Drops the displays of references to restricted entries. Such a display is removed before the entry is signed, so
+     * a new list or visit need not be withheld as a whole. Do not use this method for a version that is already
+     * shared: only a label keeps such a version from guardians and later readers.
      */
     JsonNode withoutRemovableDisplays(CardId card, JsonNode resource) {
         List<String> pointers = FoundReference.in(resource)
@@ -67,7 +67,9 @@ final class FactReader {
                 .filter(found ->
                         found.reference().type().filter(FactReader::isMedical).isPresent())
                 .map(FoundReference::pointer)
-                .filter(pointer -> resolve(card, resource.at(pointer)).isPresent())
+                .filter(pointer -> resolve(card, resource.at(pointer))
+                        .flatMap(SecurityLabels::of)
+                        .isPresent())
                 .toList();
         if (pointers.isEmpty()) {
             return resource;

@@ -146,14 +146,12 @@ class RemoteCitationFetcherTest {
     }
 
     @Test
-    void unavailableAuthorOfRestrictedEntriesDelaysOnlyVisitsThatNobodyElseFinds() {
+    void anotherVisitIsNotOfferedWhileTheAuthorOfRestrictedEntriesIsUnavailable() {
         hospital.visitStatus = 503;
+        clinic.visits = List.of(new BillableVisit("Encounter/e1", "2026-02-01"));
+
         assertThat(await(searchVisits().map("").otherwise(Throwable::getMessage)))
                 .contains("hospital-a", "503");
-
-        clinic.visits = List.of(new BillableVisit("Encounter/e1", "2026-02-01"));
-        assertThat(await(searchVisits()).visits()).isEqualTo(clinic.visits);
-        assertThat(hospital.requests).hasSize(2);
     }
 
     @Test

@@ -17,6 +17,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ResolvedPolicy;
 import health.countersign.domain.Role;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.citation.CitationProofIssuer;
 import health.countersign.member.citation.CitedContentCache;
@@ -276,6 +277,22 @@ class ConfidentialClaimTest extends ClaimTestBase {
         assertThat(check(OFFICE, claimed("Encounter/e1", "2025-01-31"), false)).isEqualTo("possible");
         assertThat(check(OFFICE, claimed("Encounter/e2", "2025-02-01"), false)).isEqualTo("possible");
         assertThat(check(OFFICE, claimed("Encounter/e2", ""), false)).isEqualTo("possible");
+    }
+
+    @Test
+    void restrictedOriginalLeavesADoubtUnlessARestrictedEntryCameFromIt() {
+        open(A, B, OFFICE, INSURER);
+        String subject = "'subject':{'reference':'Patient/p1'}";
+        String kind = "'category':[{'coding':[{'system':'%s','code':'fhir-document'}]}]".formatted(OriginalLinks.KINDS);
+        write(A, labeled("V", entry("DocumentReference", "o1", "'status':'current'", kind, subject)));
+        writeRestrictedDiagnosis(ICD, "F11.20");
+        assertThat(check(OFFICE, "M54.5", false)).isEqualTo("possible");
+
+        String source = "'extension':[{'url':'%s','valueReference':{'reference':'DocumentReference/o1'}}]"
+                .formatted(OriginalLinks.SOURCE_DOCUMENT);
+        String code = "'code':{'coding':[{'system':'%s','code':'F32.1'}]}".formatted(ICD);
+        write(A, labeled("V", entry("Condition", "d2", code, source, subject)));
+        assertThat(check(OFFICE, "M54.5", false)).isEqualTo("unrelated");
     }
 
     private static ClaimedFacts claimed(String visit, String lastDay) {
