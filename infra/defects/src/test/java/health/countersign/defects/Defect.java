@@ -112,7 +112,7 @@ enum Defect {
             "member.keyrecovery.KeyRecoveryTest#ignoresRequestsFromNonReadersAndForgedRequests"),
     TAKE_ANY_KEYS(
             "A service does not verify the section keys that it receives from another reader.",
-            "member.keyrecovery.KeyRecoveryReceiver#matchesChange(Proposal, SectionKeySet)",
+            "member.keyrecovery.RecoveredKeyCheck#matches(SectionKeySet, List)",
             DefectAdvice.ReturnsTrue.class,
             "member.keyrecovery.KeyRecoveryTest#rejectsKeysThatDoNotBelongToSection"),
     SHOW_OLD_CARDS_TO_NEW_MEMBERS(
@@ -162,7 +162,7 @@ enum Defect {
             "member.restriction.SharingRestrictionTest#cardIsPausedUntilReplacementIsAdded"),
     SHARE_A_RESTRICTED_KEY(
             "A service sends the key of a restricted change to an organization that the patient has not named.",
-            "member.card.RestrictedEntryAccess#mayRead(Proposal, OrganizationId)",
+            "member.card.RestrictedEntryAccess#mayRead(Proposal, OrganizationId, Instant)",
             DefectAdvice.ReturnsTrue.class,
             "member.restriction.RestrictedChangeTest#onlyAuthorReadsAndOthersApproveHeader"),
     OVERWRITE_UNSEEN(
