@@ -212,7 +212,7 @@ paths:
         - name: after
           in: query
           description: The value of `next` from the previous page.
-          schema: {type: string}
+          schema: {type: string, pattern: '^([0-9a-f-]{36}|[A-Za-z0-9_-]{86}={0,2})$'}
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Purpose"
       responses:
@@ -252,7 +252,7 @@ paths:
         - name: after
           in: query
           description: The value of `next` from the previous page.
-          schema: {type: string}
+          schema: {type: string, pattern: '^([0-9a-f-]{36}|[A-Za-z0-9_-]{86}={0,2})$'}
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Purpose"
       responses:
