@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * export is turned on. All times are in epoch milliseconds, and come from the same clock as arrival times.
  */
 public record RemovedResourceLog(SqlSession session) {
-    /** How long a removal is retained. */
+    /** The retention period of a removal. */
     public static final Duration RETENTION = Duration.ofDays(90);
 
     private static final int KEY_BYTES = 32;

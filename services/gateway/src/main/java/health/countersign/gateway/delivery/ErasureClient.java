@@ -62,7 +62,7 @@ public final class ErasureClient {
         this.retention = retention;
     }
 
-    /** Returns a string that changes with each erasure. It is empty if there is none, or if the service is too old. */
+    /** Returns the erasure revision, or an empty string if nothing was erased or the service lacks this route. */
     Future<String> revision() {
         return post(List.of()).map(body -> body.path("revision").asText());
     }
