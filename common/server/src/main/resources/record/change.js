@@ -143,8 +143,9 @@ function validValues(form, check) {
  * @param {string} [options.submit] the label of the submit button
  * @param {import('./clinical-warnings/review.js').WarningReview} [options.review] shows clinical warnings before the change is sent
  * @param {() => void} [options.onSaved] is called once the change is pending or committed
+ * @param {(outcome: 'committed' | 'pending' | 'refused', place: HTMLElement) => void} [options.onOutcome] may append to the displayed outcome
  */
-export function changeDialog(view, { title, fields, prepare, check = () => ({}), isEdited = () => false, submit = words.save, review, onSaved = () => {} }) {
+export function changeDialog(view, { title, fields, prepare, check = () => ({}), isEdited = () => false, submit = words.save, review, onSaved = () => {}, onOutcome }) {
   const controls = el('fieldset', {}, fields, review?.element);
   const place = el('div', { class: 'outcome' });
   const save = review?.saveButton ?? el('button', { type: 'submit' }, submit);
@@ -167,6 +168,7 @@ export function changeDialog(view, { title, fields, prepare, check = () => ({}),
       current ??= await prepare(values);
       isSent = true;
       const outcome = await follow(place, view, await current(), onSaved);
+      onOutcome?.(outcome, place);
       if (outcome === 'refused') current = null;
       return outcome !== 'refused';
     } catch (problem) {

@@ -1,16 +1,15 @@
 // The patient banner: who this is, what nobody may overlook, and whether the record can be trusted.
 
-import { correctContact } from '../change.js';
 import { el } from '../element.js';
 import { emergencyNotices } from '../emergency-history.js';
 import { name } from '../entry.js';
-import { button, quiet } from '../parts.js';
-import { mayCorrect } from '../permissions.js';
+import { quiet } from '../parts.js';
 import { isLocked, privacyNotices } from '../privacy-notices.js';
 import { codesIn, formatAddress, formatConcepts, formatIdentifier, formatName, HL7 } from '../reading/datatypes.js';
 import { distinct, join, lookup, many, textOf } from '../reading/json.js';
 import { ageAt, formatContacts, formatDeath, formatTelecom, isFormer, patientName } from '../reading/patient.js';
 import { formatDate } from '../reading/time.js';
+import { correctionButtons } from '../registration/actions.js';
 import { verificationBadge } from '../verification.js';
 import { identityWarnings } from '../warnings.js';
 import { words } from '../words.js';
@@ -68,10 +67,9 @@ function contactDetails(view, entry) {
     [labels.otherNames, many(patient.name).map(formatName).filter((each) => each !== patientName(patient))],
     [words.numbers, formatAll(record.of('Patient').flatMap((/** @type {Entry} */ each) => many(each.resource.identifier)), formatIdentifier)],
   ];
-  const isWritable = mayCorrect(view.claims) && consortium.writes(record.organization, 'identity') && record.entries.includes(entry) && record.isOwn(entry.card);
   return el('details', { class: 'contact' }, el('summary', {}, words.contact),
     el('dl', {}, rows.filter(([, texts]) => texts.some(Boolean)).map(([label, texts]) => el('div', {}, el('dt', {}, label), el('dd', {}, distinct(texts).join('; '))))),
-    el('p', { class: 'buttons' }, isWritable && button(words.correct, () => correctContact(entry, view)),
+    el('p', { class: 'buttons' }, correctionButtons(view),
       record.of('Patient').map((/** @type {Entry} */ each) => name(each, view, labels.allDetails(consortium.name(each.author))))));
 }
 

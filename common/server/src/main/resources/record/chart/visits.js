@@ -26,7 +26,7 @@ const visitsIn = (record, types, ...groups) => record.of(...types).filter((/** @
  *
  * @type {(record: PatientRecord) => Entry[]}
  */
-function upcoming(record) {
+export function upcoming(record) {
   const planned = visitsIn(record, ['Encounter', 'Appointment'], 'planned');
   return [...planned.filter((each) => clinicalDate(each.resource)).reverse(), ...planned.filter((each) => !clinicalDate(each.resource))];
 }
