@@ -222,31 +222,3 @@ export function correctMistake(entry, view) {
     prepare: () => newVersion(view, entry, 'entered in error', mistaken),
   }));
 }
-
-/** What somebody typed and has not saved yet, in this tab. */
-const draft = (entry) => `countersign.record.draft ${entry.card} ${entry.id}`;
-
-/** A form for phone number and email address of a person. */
-export function correctContact(entry, view) {
-  const current = (system) => entry.resource.telecom?.find((each) => each.system === system)?.value ?? '';
-  const typed = JSON.parse(sessionStorage.getItem(draft(entry)) ?? '{}');
-  const oninput = () => sessionStorage.setItem(draft(entry), JSON.stringify({ phone: phone.value, email: email.value }));
-  const input = (system, type) => el('input', { name: system, type, autocomplete: 'off', value: typed[system] ?? current(system), oninput });
-  const [phone, email] = [input('phone', 'tel'), input('email', 'email')];
-  changeDialog(view, {
-    title: words.contact,
-    fields: [el('label', {}, words.phone, phone), el('label', {}, words.email, email)],
-    prepare: (values) => newVersion(view, entry, 'contact corrected', ({ telecom: before = [], ...rest }) => {
-      const telecom = ['phone', 'email'].reduce((all, system) => replace(all, system, values[system]), before);
-      return telecom.length ? { ...rest, telecom } : rest;
-    }),
-    onSaved: () => sessionStorage.removeItem(draft(entry)),
-  });
-}
-
-/** The same contacts with another value for the first one of a system; without a value that one is gone. */
-export function replace(telecom, system, value) {
-  const at = telecom.findIndex((each) => each.system === system);
-  if (at < 0) return value ? [...telecom, { system, value }] : telecom;
-  return telecom.flatMap((each, place) => (place !== at ? [each] : value ? [{ ...each, value }] : []));
-}

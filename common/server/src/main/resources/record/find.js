@@ -8,6 +8,7 @@ import { invalidDate, searches } from './patient-query.js';
 import { isLinkHolder } from './record.js';
 import { patientName } from './reading/patient.js';
 import { formatDate } from './reading/time.js';
+import { registerButton } from './registration/actions.js';
 import { words } from './words.js';
 
 const COUNT = 50;
@@ -118,5 +119,7 @@ export function findPart(view, last, remember) {
     el('label', {}, words.who, input), el('button', { type: 'submit' }, words.search), el('small', { id: 'who-hint' }, words.whoHint));
   if (last === undefined) results.append(browse());
   else begin(last);
-  return el('section', { class: 'search' }, el('h1', {}, words.find), form, results);
+  const { access: { claims }, server, consortium, organization } = view;
+  const heading = el('div', { class: 'search-heading' }, el('h1', {}, words.find), registerButton({ claims, server, consortium, organization }));
+  return el('section', { class: 'search' }, heading, form, results);
 }

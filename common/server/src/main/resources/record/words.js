@@ -399,7 +399,6 @@ const en = {
   joinWhich: 'Select two records of the same patient. Once the other organizations countersign the link, both are shown as one record everywhere.',
   join: 'Link records',
 
-  correct: 'Correct',
   save: 'Save',
   saving: 'Waiting for the other organizations …',
   saved: 'Saved. The other organizations have countersigned the change.',
@@ -811,7 +810,6 @@ const de = {
   joinWhich: 'Wählen Sie zwei Akten desselben Patienten. Nach Gegenzeichnung durch die anderen Organisationen werden beide überall als eine Akte angezeigt.',
   join: 'Akten verknüpfen',
 
-  correct: 'Korrigieren',
   save: 'Speichern',
   saving: 'Antwort der anderen Organisationen wird erwartet …',
   saved: 'Gespeichert. Die anderen Organisationen haben die Änderung gegengezeichnet.',

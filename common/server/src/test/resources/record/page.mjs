@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { mistaken, replace } from './change.js';
+import { mistaken } from './change.js';
 import { differingValues } from './chart/alerts.js';
 import { amountPaid, claimRows, claimState } from './chart/billing.js';
 import { otherTypes } from './chart/lists.js';
@@ -141,13 +141,6 @@ test('what is corrected changes only where somebody typed', () => {
   assert.deepEqual(dose.path, ['dosageInstruction', '0', 'doseAndRate', '0', 'doseQuantity', 'value']);
   assert.ok(found.some((each) => each.value === 'Ramipril'));
   assert.deepEqual(corrected(medicine(5), found.map((each) => (each === dose ? { ...each, value: 10 } : each))), medicine(10));
-});
-
-test('a corrected phone number leaves the other contacts alone', () => {
-  const telecom = [{ system: 'email', value: 'a@example.org' }, { system: 'phone', value: '1', use: 'home' }];
-  assert.deepEqual(replace(telecom, 'phone', '2'), [telecom[0], { system: 'phone', value: '2', use: 'home' }]);
-  assert.deepEqual(replace(telecom, 'phone', ''), [telecom[0]]);
-  assert.deepEqual(replace([], 'phone', ''), []);
 });
 
 test('readers are counted by person and purpose, the latest first', () => {
