@@ -65,14 +65,20 @@ function allergyStatus({ record }, hasAllergies) {
   return el('p', { class: 'neutral' }, statements || (readings.length > 0 ? words.noAllergiesToday : words.noAllergies));
 }
 
+/**
+ * Returns the allergies of the banner and of the readable summary, with the critical ones first.
+ *
+ * @type {(view: View) => Entry[]}
+ */
+export const currentAllergies = (view) => withPending(view, ['AllergyIntolerance'], (each) => view.record.read(each).group === 'current')
+  .sort((one, other) => Number(view.record.read(other).severity === 'critical') - Number(view.record.read(one).severity === 'critical'));
+
 /** @param {View} view */
 function allergies(view) {
   const { record } = view;
   if (!mayRead(view.claims, 'AllergyIntolerance')) return null;
   if (!record.reads('medical')) return el('p', { class: 'neutral' }, words.medicalClosed);
-  const all = withPending(view, ['AllergyIntolerance'], (each) => record.read(each).group === 'current')
-    .sort((one, other) => Number(record.read(other).severity === 'critical') - Number(record.read(one).severity === 'critical'));
-  const shown = firstOfEach(all, (each) => `${record.title(each)} ${summarize(record.read(each))}`);
+  const shown = firstOfEach(currentAllergies(view), (each) => `${record.title(each)} ${summarize(record.read(each))}`);
   return [
     shown.length > 0 && el('div', { class: 'alarm allergies' }, el('h2', {}, words.allergies), el('ul', {}, shown.map((each) => warningItem(each, view)))),
     allergyStatus(view, shown.length > 0),
@@ -112,14 +118,23 @@ function implants(view) {
   return all.filter((each) => !stated.has(each));
 }
 
-/** @param {View} view */
-function flags(view) {
+/**
+ * Returns the alerts of the banner and of the readable summary. The entries of one group state the same alert, newest first.
+ *
+ * @type {(view: View) => Entry[][]}
+ */
+export function alertGroups(view) {
   const { record } = view;
   // If linked cards contradict each other, "not pregnant" may be about another person.
   const evidence = record.isOnePerson ? [...record.of('Observation'), ...record.of('Condition')] : [];
   const isPregnancy = currentPregnancyTest(evidence.map((/** @type {Entry} */ each) => each.resource), record.now);
   const all = [...withPending(view, ALERT_TYPES, (each) => isAlert(each.resource, record.now) || isPregnancy(each.resource)), ...implants(view)];
-  const shown = [...group(all, (/** @type {Entry} */ each) => join(' ', [record.title(each), each.type === 'Observation' && !each.awaiting ? '' : summarize(record.read(each))])).values()];
+  return [...group(all, (/** @type {Entry} */ each) => join(' ', [record.title(each), each.type === 'Observation' && !each.awaiting ? '' : summarize(record.read(each))])).values()];
+}
+
+/** @param {View} view */
+function flags(view) {
+  const shown = alertGroups(view);
   return shown.length > 0 && el('div', { class: 'notice warning flags' }, el('h2', {}, labels.alerts), el('ul', {}, shown.map((entries) => alertItem(entries, view))));
 }
 

@@ -1,4 +1,4 @@
-// The section of the sharing tab in which a user downloads the summary or the whole record, with or without proof.
+// The section of the sharing tab in which a user downloads a readable summary, or the FHIR summary or the whole record.
 
 import { el } from '../element.js';
 import { button, part, quiet } from '../parts.js';
@@ -6,13 +6,20 @@ import { saveFile } from './save.js';
 import { words } from './words.js';
 
 /** @typedef {import('../view.js').View} View */
+/** @typedef {'readable' | 'summary' | 'record'} Kind */
+
+const READABLE_FILE = 'health-summary.html';
 
 /**
  * Downloads one file and returns its name. The name does not identify the patient.
  *
- * @type {(view: View, options: {kind: 'summary' | 'record', withProof: boolean, restricted: boolean}) => Promise<string>}
+ * @type {(view: View, options: {kind: Kind, withProof: boolean, restricted: boolean}) => Promise<string>}
  */
 async function download(view, { kind, withProof, restricted }) {
+  if (kind === 'readable') {
+    saveFile(READABLE_FILE, await (await import('./readable.js')).fetchReadableSummary(view, restricted));
+    return READABLE_FILE;
+  }
   const { fetchRecord, fetchSummary } = await import('./bundles.js');
   const bundle = await (kind === 'summary' ? fetchSummary(view, restricted) : fetchRecord(view));
   const name = withProof ? `${kind}-with-proof.zip` : `${kind}.json`;
@@ -28,7 +35,7 @@ export function downloadPart(view) {
   const restricted = /** @type {HTMLInputElement} */ (el('input', { type: 'checkbox', checked: '' }));
   let isBusy = false;
 
-  /** @type {(text: string, kind: 'summary' | 'record', withProof: boolean) => HTMLElement} */
+  /** @type {(text: string, kind: Kind, withProof: boolean) => HTMLElement} */
   const action = (text, kind, withProof) => button(text, async () => {
     if (isBusy) return;
     isBusy = true;
@@ -48,9 +55,11 @@ export function downloadPart(view) {
     quiet(words.unencrypted),
     view.record.reads('medical') && [
       el('h3', {}, words.summary),
-      el('p', {}, words.summaryHint),
       // A guardian must not be led to wonder about restricted entries. The server includes only those that were shared.
       view.consortium.enforcesRestrictions && !view.isGuardian && el('label', {}, restricted, words.withRestricted),
+      el('p', {}, words.readableHint),
+      el('div', {}, action(words.downloadReadable, 'readable', false)),
+      el('p', {}, words.summaryHint),
       el('div', {}, action(words.downloadSummary, 'summary', false), action(words.downloadSummaryProof, 'summary', true)),
     ],
     el('h3', {}, words.record),

@@ -33,16 +33,23 @@ function mayBeImplant(device, name) {
     || many(device.safety).length > 0 || (many(device.udiCarrier).length > 0 && !formatConcept(device.type)));
 }
 
+/**
+ * Returns whether the patient has or uses a device today. A Device without a patient is equipment, such as a laboratory's analyzer.
+ *
+ * @type {(resource: Json, now: number) => boolean}
+ */
+export function isInUse(resource, now) {
+  const isEnded = (ENDED_STATUSES.includes(resource.status) || hasEnded(resource.timingPeriod, now)) && !isDoubted(resource);
+  return Boolean(resource.patient ?? resource.subject) && !isEnded && !['intended', 'entered-in-error'].includes(resource.status);
+}
+
 /** @type {(resource: Json, context: Context) => Findings} */
 export function readDevice(resource, context) {
   const device = resource.resourceType === 'Device' ? resource : resolve(resource.device, resource, context) ?? {};
   const name = title(resource, context);
   const type = formatConcept(device.type);
-  const isEnded = (ENDED_STATUSES.includes(resource.status) || hasEnded(resource.timingPeriod, context.now)) && !isDoubted(resource);
-  // A Device without a patient is equipment, such as a laboratory's analyzer.
-  const isInUse = Boolean(resource.patient ?? resource.subject) && !isEnded && !['intended', 'entered-in-error'].includes(resource.status);
   return {
-    group: isInUse && mayBeImplant(device, name) ? 'current' : undefined,
+    group: isInUse(resource, context.now) && mayBeImplant(device, name) ? 'current' : undefined,
     details: [
       type !== name && type,
       formatConcepts(device.safety),

@@ -56,6 +56,9 @@ export function nonadherence(resource) {
 /** @type {(resource: Json) => Json[]} */
 const dosagesOf = (resource) => many(resource.dosageInstruction ?? resource.dosage);
 
+/** @type {(resource: Json) => boolean} */
+export const hasInstructions = (resource) => Boolean(anyExtension(resource, RENDERED_DOSAGES) || formatDosages(dosagesOf(resource)));
+
 /** @type {(timing: Json, now: number) => boolean} */
 const hasOnlyPastDates = (timing, now) => many(timing?.event).length > 0 && !timing.repeat && !timing.code && many(timing.event).every((date) => endOf(date) <= now);
 

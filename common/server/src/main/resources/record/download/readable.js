@@ -1,0 +1,160 @@
+// Builds the summary that a patient can read: one HTML file without scripts, which opens in any browser.
+
+import { alertGroups, currentAllergies } from '../chart/alerts.js';
+import { describeGaps } from '../chart/notices.js';
+import { upcoming } from '../chart/visits.js';
+import { confidentiality } from '../consent-terms.js';
+import { mayRead } from '../permissions.js';
+import { ALERT_TYPES } from '../reading/alert.js';
+import { DEVICE_TYPES, isInUse } from '../reading/device.js';
+import { distinct, join, lookup } from '../reading/json.js';
+import { hasInstructions } from '../reading/medication.js';
+import { formatDeath, isDeceased, patientName } from '../reading/patient.js';
+import { formatDate } from '../reading/time.js';
+import { readRecord, Record as PatientRecord } from '../record.js';
+import { createView } from '../view.js';
+import { mayLackEntries } from '../warnings.js';
+import { language, words as shared } from '../words.js';
+import { htmlFile, tag } from './markup.js';
+import { groupedList, item, plain, recentSeries, resultTables } from './readable-lines.js';
+import { words } from './readable-words.js';
+
+/** @typedef {import('../view.js').Entry} Entry */
+/** @typedef {import('../view.js').View} View */
+
+/**
+ * @typedef {object} Section
+ * @property {keyof typeof words.sections} name
+ * @property {string[]} types the resource types that it lists
+ * @property {(view: View) => unknown[]} content has only empty values if there is nothing to list
+ */
+
+/** These flags say nothing about the entries of the summary. */
+const IRRELEVANT_FLAGS = ['reader-only'];
+
+/** @type {(text: string) => unknown} */
+const notice = (text) => tag('p.notice', text);
+
+/** @type {(view: View, name: 'allergies' | 'problems' | 'medications', group: string) => Entry[]} */
+const linesIn = ({ record }, name, group) => record.reconciled.lines(name).filter((each) => record.read(each).group === group);
+
+/** @type {(entries: Entry[], view: View, addition?: (entry: Entry) => unknown) => unknown} */
+const list = (entries, view, addition) => entries.length > 0 && tag('ul', entries.map((each) => item([each], view, addition?.(each))));
+
+/**
+ * Lists statements such as "No known allergies". Such a statement never hides another entry.
+ *
+ * @type {(view: View, name: 'allergies' | 'problems' | 'medications', others: Entry[]) => unknown}
+ */
+function absences(view, name, others) {
+  const statements = linesIn(view, name, 'absent');
+  const isDoubtful = others.length === 0 && mayLackEntries(view.record);
+  return statements.length > 0 && [others.length > 0 && tag('h3', words.otherStatements), list(statements, view), isDoubtful && notice(words.statementMayBeOutdated)];
+}
+
+/** @param {View} view */
+function medications(view) {
+  const [current, uncertain] = ['current', 'uncertain'].map((group) => linesIn(view, 'medications', group));
+  const missing = (/** @type {Entry} */ entry) => !hasInstructions(entry.resource) && !entry.line?.variants.length && tag('div', words.noInstructions);
+  return [list(current, view, missing), uncertain.length > 0 && [tag('h3', words.uncertainMedications), list(uncertain, view)], absences(view, 'medications', [...current, ...uncertain])];
+}
+
+/** @param {View} view */
+function results(view) {
+  const series = recentSeries(view.record);
+  const omitted = view.record.reconciled.series().length - series.length;
+  return [series.length > 0 && [tag('p.quiet', words.resultsHint), resultTables(series, view)], omitted > 0 && tag('p.quiet', words.omittedResults(omitted))];
+}
+
+/**
+ * A Device is left out if a statement about its use is listed, which says more.
+ *
+ * @param {View} view
+ */
+function devices(view) {
+  const { record } = view;
+  const all = record.of(...DEVICE_TYPES).filter((/** @type {Entry} */ each) => isInUse(each.resource, record.now));
+  const stated = new Set(all.map((/** @type {Entry} */ each) => each.type === 'DeviceUseStatement' && record.target(each, each.resource.device)));
+  return [groupedList(all.filter((/** @type {Entry} */ each) => !stated.has(each)), view)];
+}
+
+/** @type {Section[]} */
+const SECTIONS = [
+  { name: 'alerts', types: ALERT_TYPES, content: (view) => [groupedList(alertGroups(view).flat(), view)] },
+  { name: 'allergies', types: ['AllergyIntolerance'], content: (view) => [list(currentAllergies(view), view), absences(view, 'allergies', currentAllergies(view))] },
+  { name: 'medications', types: ['MedicationRequest', 'MedicationStatement'], content: medications },
+  { name: 'problems', types: ['Condition'], content: (view) => [list(linesIn(view, 'problems', 'current'), view), absences(view, 'problems', linesIn(view, 'problems', 'current'))] },
+  { name: 'results', types: ['Observation'], content: results },
+  { name: 'vaccinations', types: ['Immunization'], content: (view) => [groupedList(view.record.reconciled.lines('immunizations'), view)] },
+  { name: 'devices', types: DEVICE_TYPES, content: devices },
+  { name: 'visits', types: ['Appointment', 'Encounter'], content: (view) => [!isDeceased(view.record.subject) && list(upcoming(view.record), view)] },
+];
+
+/** @type {(section: Section, view: View, isPartial: boolean) => unknown} */
+function section({ name, types, content }, view, isPartial) {
+  const readable = types.filter((type) => view.record.reads('medical') && mayRead(view.claims, type));
+  const parts = readable.length > 0 ? content(view).filter(Boolean) : [];
+  const empty = tag('p', isPartial ? words.nothingShown : words.nothingRecorded);
+  return tag('section', tag('h2', words.sections[name]), parts,
+    readable.length < types.length ? notice(readable.length > 0 ? words.partlyReadable : words.notReadable) : parts.length === 0 && empty);
+}
+
+/** @type {(view: View, restricted: boolean) => unknown[]} */
+function notices(view, restricted) {
+  const { record } = view;
+  const gaps = record.flags.filter((/** @type {any} */ flag) => !flag.transaction && !IRRELEVANT_FLAGS.includes(flag.code)).map((/** @type {any} */ flag) => flag.code);
+  const reasons = describeGaps(distinct([view.isLimited && !gaps.includes('scope-limited') && 'scope-limited']).concat(gaps.filter((code) => code !== 'sharing-paused')));
+  const conflicts = /** @type {const} */ (['allergies', 'medications', 'problems', 'immunizations']).flatMap((name) => record.reconciled.lines(name))
+    .filter((each) => each.line?.conflicts.length && record.read(each).group !== 'past');
+  return [
+    reasons.length > 0 && notice(words.incomplete(reasons.join('; '))),
+    gaps.includes('sharing-paused') && notice(shared.paused),
+    !record.isOnePerson && notice(shared.identityWarnings['link-contradictory']),
+    conflicts.length > 0 && notice(words.disagreement(distinct(conflicts.map((each) => plain(record.title(each)))).join('; '))),
+    record.unconfirmed.length > 0 && notice(words.pendingChanges),
+    !restricted && notice(words.withoutRestricted),
+  ];
+}
+
+/**
+ * Returns the summary of a view's record.
+ *
+ * @param {View} view
+ * @param {boolean} restricted false if restricted entries have been removed from the record
+ */
+export function readableSummary(view, restricted) {
+  const { record, consortium } = view;
+  const patient = record.subject;
+  const name = patientName(patient) || shared.nameless;
+  const date = new Date(record.now).toLocaleString(language, { dateStyle: 'long', timeStyle: 'short' });
+  const isPartial = !restricted || view.isLimited || mayLackEntries(record);
+  return htmlFile(language, `${words.title}: ${name}`,
+    tag('header', tag('p.quiet', words.title), tag('h1', name),
+      tag('p', join(' · ', [patient.birthDate && shared.born(formatDate(patient.birthDate)), lookup(shared.gender, patient.gender), formatDeath(patient)])),
+      tag('p.quiet', words.created(date, consortium.name(record.organization)))),
+    tag('main', notices(view, restricted), SECTIONS.map((each) => section(each, view, isPartial))),
+    tag('footer', tag('p', words.scope(consortium.names(record.parties))), tag('p', words.advice), tag('p', shared.cardId(record.cards.map((/** @type {{card: string}} */ each) => each.card).join(', ')))));
+}
+
+/**
+ * Removes the restricted entries of a card. This happens before reconciliation, so that no line has anything from them.
+ *
+ * @type {(card: any) => any}
+ */
+export function withoutRestricted(card) {
+  const shareable = (/** @type {Entry[]} */ entries) => entries.filter((each) => !confidentiality(each.resource));
+  const sections = Object.entries(card.sections).map(([name, each]) => [name, { ...each, entries: shareable(each.entries), unconfirmed: shareable(each.unconfirmed) }]);
+  // The notice that entries are withheld would tell a recipient that restricted entries exist.
+  return { ...card, sections: Object.fromEntries(sections), flags: card.flags.filter((/** @type {{code: string}} */ flag) => flag.code !== 'entries-withheld') };
+}
+
+/**
+ * Reads the record again, so that the summary is current, the user's access is checked, and the access log has the read.
+ *
+ * @type {(view: View, restricted: boolean) => Promise<string>}
+ */
+export async function fetchReadableSummary(view, restricted) {
+  const whole = await readRecord(view.server, view.record.cards[0].card);
+  const unread = whole.flags.filter((/** @type {{code: string}} */ flag) => flag.code === 'card-unread').length;
+  return readableSummary(createView({ ...view, record: restricted ? whole : new PatientRecord(whole.cards.map(withoutRestricted), unread) }), restricted);
+}
