@@ -49,7 +49,7 @@ function resultOf(bundle, reason) {
 /** @type {(server: Server, query: string[][], reason: Candidate['reason']) => Promise<Search>} */
 const search = (server, query, reason) => server
   .ask(`/fhir/Patient?${new URLSearchParams([...query, ['_count', String(MAX_CANDIDATES)]])}`, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) })
-  .then((bundle) => resultOf(bundle, reason), () => FAILED);
+  .then((bundle) => resultOf(bundle, () => reason), () => FAILED);
 
 /**
  * The service scores nobody on too few details, such as a single name. The user then gets the patients with that name.
