@@ -45,17 +45,26 @@ export function submission({ server, record }, card, resources, reason, { areNew
 
 export const hasNumbers = (tree) => typeof tree === 'number' || (tree instanceof Object && Object.values(tree).some(hasNumbers));
 
-/** Returns an entry's resource with its numbers as they were signed. The displayed record has lost their trailing zeros. */
-async function signedResource(server, entry) {
-  if (!hasNumbers(entry.resource)) return entry.resource;
-  const { sections } = await server.ask(`/v1/cards/${entry.card}`, { parse: parseExactly });
-  const current = sections[entry.section].entries.find(({ type, id }) => type === entry.type && id === entry.id);
-  if (current?.version !== entry.version) throw Object.assign(new Problem(409), { message: editingWords.stale });
-  return current.resource;
+/**
+ * Returns the resources of entries with their numbers as they were signed. The displayed record has lost their trailing zeros.
+ *
+ * @returns {Promise<Map<import('./view.js').Entry, any>>}
+ */
+export async function signedResources(server, entries) {
+  const resources = new Map(entries.map((entry) => [entry, entry.resource]));
+  for (const [card, all] of group(entries.filter((entry) => hasNumbers(entry.resource)), (entry) => entry.card)) {
+    const { sections } = await server.ask(`/v1/cards/${card}`, { parse: parseExactly });
+    for (const entry of all) {
+      const current = sections[entry.section].entries.find(({ type, id }) => type === entry.type && id === entry.id);
+      if (current?.version !== entry.version) throw Object.assign(new Problem(409), { message: editingWords.stale });
+      resources.set(entry, current.resource);
+    }
+  }
+  return resources;
 }
 
 /** Returns the submission of the version that `update` derives from an entry's resource. */
-export const newVersion = async (view, entry, reason, update) => submission(view, entry.card, [update(await signedResource(view.server, entry))], reason);
+export const newVersion = async (view, entry, reason, update) => submission(view, entry.card, [update((await signedResources(view.server, [entry])).get(entry))], reason);
 
 /** Why the others did not agree; those with the same reasons together. */
 export function reasons(report, consortium) {
@@ -155,7 +164,7 @@ export function changeDialog(view, { title, fields, prepare, check = () => ({}),
   let [isSent, isWarned] = [false, false];
 
   function mayClose() {
-    if (current || isWarned || !(isEdited() || [...form.querySelectorAll('textarea')].some((each) => each.value.trim()))) return true;
+    if (current || isWarned || !(isEdited() || [...form.querySelectorAll('textarea')].some((each) => each.value.trim() && each.value !== each.defaultValue))) return true;
     isWarned = true;
     place.replaceChildren(el('p', { class: 'notice', role: 'alert' }, editingWords.unsaved));
     close.scrollIntoView({ block: 'nearest' });

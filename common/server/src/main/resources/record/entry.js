@@ -94,8 +94,7 @@ function open(entry, view) {
     lazyDetails(labels.source, () => el('pre', { class: 'source' }, JSON.stringify(entry.resource, null, 2))),
     lazyDetails(words.history, () => history(view, entry)),
     el('p', { class: 'buttons' },
-      // A cell of the flowsheet has no room for buttons. The form replaces these details, which it would outdate.
-      entry.type === 'Observation' && el('span', { class: 'result-actions', onclick: () => box.close() }, entryActions(entry, view)),
+      entryActions(entry, view),
       mayCorrect(view.claims) && entry.author === view.record.organization && view.record.isOwn(entry.card) && correctMistake(entry, view),
       button(words.close, () => box.close())));
 }

@@ -52,7 +52,7 @@ export function recentActivity(record) {
   const dayOfLast = last && startOf(clinicalDate(last.resource).slice(0, 10));
   const since = earlier.map(({ resource }) => resource.period?.end ?? clinicalDate(resource)).find((date) => endOf(date) <= dayOfLast);
   const threshold = since ? endOf(since) : -Infinity;
-  const isNew = (/** @type {Entry} */ { resource }) => clinicalInstant(resource) >= threshold || startOf(resource.recordedDate ?? resource.dateAsserted) >= threshold;
+  const isNew = (/** @type {Entry} */ { resource }) => clinicalInstant(resource) >= threshold || startOf(resource.recordedDate ?? resource.dateAsserted ?? resource.date) >= threshold;
   return { last, next: isDeceased(record.subject) ? undefined : upcoming(record)[0], since, entries: withoutRepeats(record.of(...NEWS_TYPES).filter(isNew), record) };
 }
 

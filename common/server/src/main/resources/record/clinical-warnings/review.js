@@ -10,7 +10,7 @@ import { checkDrafts, isRestricted, withOverride } from './drafts.js';
 import { failureBox, isFinding, warningBox } from './warning.js';
 import { words } from './words.js';
 
-/** @typedef {import('../reading/json.js').Json} Json */
+/** @typedef {import('../editing/writes.js').Write} Write */
 /** @typedef {import('../editing/resources.js').Values} Values */
 /** @typedef {import('./warning.js').Warning} Warning */
 
@@ -31,19 +31,16 @@ export class WarningReview {
   /** @type {Warning[][]} */
   #warnings = [];
   #view;
-  #card;
   #fields;
   #build;
 
   /**
    * @param {import('../view.js').View} view
-   * @param {string} card
    * @param {HTMLElement} fields
-   * @param {(values: Values) => Json[]} build returns the drafts for the form's values
+   * @param {(values: Values) => Write[]} build returns the drafts for the form's values. The record of the first one is checked.
    */
-  constructor(view, card, fields, build) {
+  constructor(view, fields, build) {
     this.#view = view;
-    this.#card = card;
     this.#fields = fields;
     this.#build = build;
   }
@@ -58,7 +55,7 @@ export class WarningReview {
     if (!this.element.hidden) return true;
     status.replaceChildren(el('p', { role: 'status' }, words.checking));
     const drafts = this.#build(values);
-    const warnings = await checkDrafts(this.#view.server, this.#card, drafts);
+    const warnings = await checkDrafts(this.#view.server, drafts[0].card, drafts.map(({ resource }) => resource));
     this.#warnings = warnings ?? [];
     if (warnings?.every((each) => each.length === 0)) return true;
     status.replaceChildren();
@@ -67,21 +64,22 @@ export class WarningReview {
   }
 
   /**
-   * Returns the drafts for the confirmed values. Each draft with a warning has the user's reason.
+   * Adds the user's reason to each draft that has a warning.
    *
+   * @param {Write[]} drafts the drafts for the confirmed values
    * @param {Values} values
    */
-  resources(values) {
-    return this.#build(values).map((each, index) => withOverride(each, this.#warnings[index] ?? [], values.overrideReason, this.#view.record));
+  withOverrides(drafts, { overrideReason }) {
+    return drafts.map(({ card, resource }, index) => ({ card, resource: withOverride(resource, this.#warnings[index] ?? [], overrideReason, this.#view.record) }));
   }
 
-  /** @param {Json[]} drafts */
+  /** @param {Write[]} drafts */
   #draftList(drafts) {
     /** A notice about the record comes with every draft, and is shown once. @type {Set<string>} */
     const shown = new Set();
-    return drafts.map((resource, index) => {
+    return drafts.map(({ card, resource }, index) => {
       // A draft holds a number such as 2.50 as raw JSON, which the readers cannot read.
-      const reading = this.#view.record.read({ card: this.#card, resource: parseWithPrecision(JSON.stringify(resource)) });
+      const reading = this.#view.record.read({ card, resource: parseWithPrecision(JSON.stringify(resource)) });
       const warnings = (this.#warnings[index] ?? []).filter(({ detail }) => !shown.has(detail));
       warnings.forEach(({ detail }) => shown.add(detail));
       return [el('p', {}, el('strong', {}, reading.title), ' ', summarize(reading)), warnings.map(warningBox)];

@@ -1,12 +1,12 @@
 // The documents tab: letters, notes, reports and images, with the newest first.
 
-import { addButton } from '../editing/actions.js';
+import { addButton, entryActions } from '../editing/actions.js';
 import { el } from '../element.js';
 import { name, source } from '../entry.js';
 import { button, dialog, list, part, quiet } from '../parts.js';
 import { formatCode } from '../reading/datatypes.js';
 import { distinct, join, many, textOf } from '../reading/json.js';
-import { clinicalDate, formatDateTime, startOf } from '../reading/time.js';
+import { clinicalDate, formatDate, formatDateTime, startOf } from '../reading/time.js';
 import { mayLackEntries } from '../warnings.js';
 import { words as pageWords } from '../words.js';
 import { attachmentsOf, inlineFile } from './attachment.js';
@@ -53,11 +53,22 @@ const label = (text) => [' ', el('span', { class: 'label' }, text)];
  */
 const replacedLabel = ({ entry, isSuperseded }) => isSuperseded && entry.resource.status !== 'superseded' && label(formatCode('superseded'));
 
+/**
+ * Tells the day on which a document was written from the day on which it was added to the record.
+ *
+ * @type {(entry: Entry, date: string) => string}
+ */
+function formatDates({ type, resource }, date) {
+  const added = type === 'DocumentReference' ? textOf(resource.date) : '';
+  if (!added || added.slice(0, 10) === date.slice(0, 10)) return formatDateTime(date) || words.undated;
+  return words.writtenAndAdded(formatDateTime(date), formatDate(added));
+}
+
 /** @type {(row: Row, view: View) => string} */
 const facts = ({ entry, date }, { record }) => join(' · ', [
   ...distinct([textOf(entry.resource.description), textOf(attachmentsOf(entry.resource)[0]?.title)]).filter((text) => text !== record.title(entry)),
   textOf(entry.resource.conclusion),
-  formatDateTime(date) || words.undated,
+  formatDates(entry, date),
   ...many(entry.resource.author).map((author) => textOf(author.display)),
 ]);
 
@@ -91,7 +102,8 @@ function open(row, view) {
 
 /** @type {(row: Row, view: View) => HTMLElement} */
 const item = (row, view) => el('div', { class: 'document-row' },
-  el('div', {}, name(row.entry, view), replacedLabel(row), el('div', {}, facts(row, view)), !row.isSuperseded && preview(row.entry), source(row.entry, view)),
+  el('div', {}, name(row.entry, view), replacedLabel(row), el('span', { class: 'entry-actions' }, entryActions(row.entry, view)),
+    el('div', {}, facts(row, view)), !row.isSuperseded && preview(row.entry), source(row.entry, view)),
   button(words.open, () => open(row, view), { 'aria-label': `${words.open}: ${view.record.title(row.entry)}`, 'data-key': `open ${row.entry.id}` }));
 
 /** @param {View} view */

@@ -1,41 +1,36 @@
 // The buttons that add or change clinical entries. The forms behind them are loaded on the first click.
 
 import { button, dialog, failure } from '../parts.js';
-import { isResolvable, isStoppable } from '../reading/status.js';
 import { terms } from '../reconcile/words.js';
-import { mayWrite, writeTarget } from './target.js';
+import { menuButton } from './menu.js';
+import { writeTarget } from './target.js';
+import { tasksFor } from './tasks.js';
 import { words } from './words.js';
 
 /** @typedef {import('../view.js').Entry} Entry */
 /** @typedef {import('../view.js').View} View */
-/** @typedef {'allergy' | 'problem' | 'medication' | 'vital' | 'note' | 'file'} Kind */
+/** @typedef {'allergy' | 'problem' | 'medication' | 'vital' | 'result' | 'note' | 'file'} Kind */
+/** @typedef {(catalog: typeof import('./catalog.js')) => import('./forms.js').Form} FormFactory */
 
-/** @type {(entry: Entry, view: View) => 'stop' | 'resolve' | false} */
-function actionFor(entry, { record }) {
-  const { group } = record.read(entry);
-  if (group === 'absent') return false;
-  if (entry.type === 'Condition') return isResolvable(entry.resource, group) && 'resolve';
-  return ['MedicationRequest', 'MedicationStatement'].includes(entry.type) && isStoppable(entry.resource, group) && 'stop';
+let isLoading = false;
+
+/** @type {(label: string, view: View, create: FormFactory) => Promise<void>} */
+async function open(label, view, create) {
+  if (isLoading) return;
+  isLoading = true;
+  try {
+    const [{ openForm }, catalog] = [await import('./forms.js'), await import('./catalog.js')];
+    // The details of an entry would be out of date after the change.
+    document.querySelectorAll('dialog').forEach((each) => each.close());
+    openForm(view, create(catalog));
+  } catch (problem) {
+    const box = dialog(label, failure(problem), button(words.close, () => box.close()));
+  }
+  isLoading = false;
 }
 
-/**
- * @param {string} label
- * @param {(forms: typeof import('./forms.js')) => void} open
- * @param {Record<string, string>} attributes
- */
-function formButton(label, open, attributes = {}) {
-  let isLoading = false;
-  return button(label, async () => {
-    if (isLoading) return;
-    isLoading = true;
-    try {
-      open(await import('./forms.js'));
-    } catch (problem) {
-      const box = dialog(label, failure(problem), button(words.close, () => box.close()));
-    }
-    isLoading = false;
-  }, { class: 'edit', ...attributes });
-}
+/** @type {(label: string, view: View, create: FormFactory, attributes?: Record<string, string>) => HTMLElement} */
+const formButton = (label, view, create, attributes = {}) => button(label, () => open(label, view, create), { class: 'edit', ...attributes });
 
 /**
  * Returns a button that adds an entry, or null if this user cannot add entries to this record.
@@ -46,7 +41,7 @@ function formButton(label, open, attributes = {}) {
  */
 export function addButton(view, kind) {
   const target = writeTarget(view);
-  return target ? formButton(words.add[kind], (forms) => forms.openAddForm(kind, view, target)) : null;
+  return target ? formButton(words.add[kind], view, ({ ADD_FORMS }) => ADD_FORMS[kind](view, target)) : null;
 }
 
 /**
@@ -56,11 +51,12 @@ export function addButton(view, kind) {
  */
 export function separateButton(entry, view) {
   const target = writeTarget(view);
-  return target ? formButton(terms.separate, (forms) => forms.openSeparateForm(entry, view, target), { 'aria-label': `${terms.separate}: ${view.record.title(entry)}` }) : null;
+  const name = `${terms.separate}: ${view.record.title(entry)}`;
+  return target ? formButton(terms.separate, view, ({ DECISION_FORMS }) => DECISION_FORMS.separate(entry, view, target), { 'aria-label': name }) : null;
 }
 
 /**
- * Returns the buttons that settle a conflict, stop a medication or resolve a problem. The entry may be another organization's.
+ * Returns at most one button for an entry or a line: its only task, or a menu of its tasks. A conflict must be settled first.
  *
  * @param {Entry} entry
  * @param {View} view
@@ -68,15 +64,14 @@ export function separateButton(entry, view) {
  */
 export function entryActions(entry, view) {
   const { line } = entry;
+  const named = (/** @type {string} */ label) => ({ 'aria-label': `${label}: ${view.record.title(entry)}` });
   if (line && line.conflicts.length > 0) {
     const target = writeTarget(view);
-    return target ? [formButton(terms.settle, (forms) => forms.openSettleForm(line, view, target), { 'aria-label': `${terms.settle}: ${line.reading.title}` })] : [];
+    return target ? [formButton(terms.settle, view, ({ DECISION_FORMS }) => DECISION_FORMS.settle(line, view, target), named(terms.settle))] : [];
   }
-  const action = actionFor(entry, view);
-  if (!action || !mayWrite(view, entry.card)) return [];
-  /** @type {Entry[]} */
-  const pending = view.record.unconfirmed;
-  if (pending.some(({ card, type, id }) => card === entry.card && type === entry.type && id === entry.id)) return [];
-  const name = `${words.actions[action]}: ${view.record.title(entry)}`;
-  return [formButton(words.actions[action], (forms) => forms.openStatusForm(action, entry, view), { 'aria-label': name })];
+  const items = tasksFor(entry, view).map((task) => ({
+    label: words.actions[task], run: () => open(words.actions[task], view, ({ TASK_FORMS }) => TASK_FORMS[task](entry, view)),
+  }));
+  const attributes = (/** @type {string} */ label) => ({ class: 'edit row-action', ...named(label) });
+  return items.length > 1 ? [menuButton(words.change, items, attributes(words.change))] : items.map(({ label, run }) => button(label, run, attributes(label)));
 }

@@ -30,22 +30,35 @@ export const decimal = (name, attributes = {}) => input(name, { inputmode: 'deci
  * @param {FieldName} name
  * @param {Attributes} attributes
  */
-export const textArea = (name, attributes = {}) => labeled(name, attributes, el('textarea', { name, rows: 2, ...attributes }));
-
-/** @param {FieldName} name */
-export const checkbox = (name) => el('label', { class: 'choice' }, el('input', { name, type: 'checkbox' }), ' ', words.fields[name]);
+export const textArea = (name, { value = '', ...attributes } = {}) => labeled(name, attributes, el('textarea', { name, rows: 2, ...attributes }, String(value)));
 
 /**
- * A list whose first option is selected. Start with the empty value to make the user choose.
+ * @param {FieldName} name
+ * @param {Attributes} attributes
+ */
+export const checkbox = (name, attributes = {}) => el('label', { class: 'choice' }, el('input', { name, type: 'checkbox', ...attributes }), ' ', words.fields[name]);
+
+/**
+ * A required choice, of which no option is selected at first.
+ *
+ * @param {FieldName} name
+ * @param {Record<string, string[]>} options the label and the explanation of each value
+ */
+export const radios = (name, options) => el('fieldset', { class: 'form-part' }, el('legend', {}, words.fields[name]), Object.entries(options)
+  .map(([value, [label, hint]]) => el('label', { class: 'option' }, el('input', { type: 'radio', name, value, required: true }), el('span', {}, label, el('small', {}, hint)))));
+
+/**
+ * A list in which the attribute `value`, or else the first option, is selected. Start with the empty value to make the user choose.
  *
  * @param {FieldName} name
  * @param {string[]} values
  * @param {Attributes} attributes
+ * @param {Record<string, string>} labels the labels of values that are not among the common options
  */
-export function select(name, values, attributes = {}) {
+export function select(name, values, { value: selected, ...attributes } = {}, labels = {}) {
   /** @type {Record<string, string>} */
-  const labels = words.options;
-  return labeled(name, attributes, el('select', { name, ...attributes }, values.map((value) => el('option', { value }, labels[value] ?? value))));
+  const all = { ...words.options, ...labels };
+  return labeled(name, attributes, el('select', { name, ...attributes }, values.map((value) => el('option', { value, selected: value === selected }, all[value] ?? value))));
 }
 
 /**

@@ -1,25 +1,22 @@
 // Builds FHIR R4 resources from the values of the forms, in the shape of the US Core profiles.
 
-import { resolution } from '../reading/resolution.js';
-import { withoutDoubts } from '../reading/uncertainty.js';
 import { exactNumber } from '../server.js';
 
 /** @typedef {Record<string, string>} Values the trimmed values of a form, by field name */
-/** @typedef {{patient: {reference: string}, user: {display: string}, now: Date}} Context */
+
+/**
+ * @typedef {object} Context
+ * @property {{display: string}} user
+ * @property {Date} now
+ * @property {(entry: import('../view.js').Entry) => any} stored returns the resource from which a new version is derived
+ */
+
+/** @typedef {Context & {patient: {reference: string}}} PatientContext */
 
 const LOINC = 'http://loinc.org';
 const SNOMED = 'http://snomed.info/sct';
-const UCUM = 'http://unitsofmeasure.org';
+export const UCUM = 'http://unitsofmeasure.org';
 const HL7 = 'http://terminology.hl7.org/CodeSystem';
-
-/** @type {Record<string, string>} */
-export const CODE_SYSTEMS = {
-  'SNOMED CT': SNOMED,
-  'ICD-10-CM': 'http://hl7.org/fhir/sid/icd-10-cm',
-  'ICD-10-GM': 'http://fhir.de/CodeSystem/bfarm/icd-10-gm',
-  RxNorm: 'http://www.nlm.nih.gov/research/umls/rxnorm',
-  ATC: 'http://www.whocc.no/atc',
-};
 
 /** UCUM codes, by the key of their label. @type {Record<string, string>} */
 export const DOSE_UNITS = { mg: 'mg', g: 'g', mcg: 'ug', mL: 'mL', units: '[iU]', tablet: '{tbl}', capsule: '{capsule}', drop: '[drp]', puff: '{puff}' };
@@ -103,27 +100,30 @@ export function parseDecimal(text) {
  *
  * @type {(element: Record<string, unknown>) => any}
  */
-const withoutEmpty = (element) => Object.fromEntries(Object.entries(element).filter(([, value]) => value));
+export const withoutEmpty = (element) => Object.fromEntries(Object.entries(element).filter(([, value]) => value));
 
 /** @type {(system: string, code: string, display?: string) => any} */
 export const concept = (system, code, display) => ({ coding: [withoutEmpty({ system, code, display })] });
 
-/** @type {(values: Values) => any} */
-const namedConcept = ({ name, system, code }) => ({ ...code && concept(CODE_SYSTEMS[system], code), text: name });
+/** @type {(patient: import('../view.js').Entry, context: Context) => PatientContext} */
+export const about = (patient, context) => ({ ...context, patient: { reference: `Patient/${patient.id}` } });
+
+/** @type {(card: string, resource: any) => import('./writes.js').Write} */
+export const newEntry = (card, resource) => ({ card, resource: { ...resource, id: crypto.randomUUID() } });
 
 /** @type {(text: string, unit: string, code: string) => any} */
-const quantity = (text, unit, code) => ({ value: exactNumber(String(parseDecimal(text))), unit, system: UCUM, code });
+const quantity = (text, unit, code) => ({ value: exactNumber(text.replace(',', '.')), unit, system: UCUM, code });
 
 /** @type {(resourceType: string, elements: Record<string, unknown>) => any} */
 const resource = (resourceType, elements) => withoutEmpty({ resourceType, ...elements });
 
-/** @type {(values: Values, context: Context) => any} */
-export const allergy = (values, { patient, user, now }) => resource('AllergyIntolerance', {
+/** @type {(values: Values, context: PatientContext, code: any) => any} */
+export const allergy = (values, { patient, user, now }, code) => resource('AllergyIntolerance', {
   clinicalStatus: concept(`${HL7}/allergyintolerance-clinical`, 'active'),
   verificationStatus: concept(`${HL7}/allergyintolerance-verification`, values.verification),
   category: values.category && [values.category],
   criticality: values.criticality,
-  code: namedConcept(values),
+  code,
   patient,
   recordedDate: localDateTime(now),
   recorder: user,
@@ -131,12 +131,12 @@ export const allergy = (values, { patient, user, now }) => resource('AllergyInto
   reaction: values.reaction && [withoutEmpty({ manifestation: [{ text: values.reaction }], severity: values.severity })],
 });
 
-/** @type {(values: Values, context: Context) => any} */
-export const problem = (values, { patient, user, now }) => resource('Condition', {
+/** @type {(values: Values, context: PatientContext, code: any) => any} */
+export const problem = (values, { patient, user, now }, code) => resource('Condition', {
   clinicalStatus: concept(`${HL7}/condition-clinical`, 'active'),
   verificationStatus: concept(`${HL7}/condition-ver-status`, values.verification),
   category: [concept(`${HL7}/condition-category`, 'problem-list-item')],
-  code: namedConcept(values),
+  code,
   subject: patient,
   onsetDateTime: values.onset,
   recordedDate: localDateTime(now),
@@ -145,21 +145,21 @@ export const problem = (values, { patient, user, now }) => resource('Condition',
 });
 
 /** @param {Values} values */
-function dosage(values) {
-  const [frequency, period, periodUnit] = FREQUENCIES[values.frequency];
+export function dosage(values) {
+  const [frequency, period, periodUnit] = FREQUENCIES[values.frequency] ?? [];
   const boundsPeriod = (values.start || values.end) && withoutEmpty({ start: values.start, end: values.end });
   return withoutEmpty({
     patientInstruction: values.instructions,
     timing: { repeat: withoutEmpty({ boundsPeriod, frequency, period, periodUnit }) },
     asNeededBoolean: Boolean(values.asNeeded),
-    route: values.route && concept(SNOMED, ...ROUTES[values.route]),
+    route: values.route in ROUTES && concept(SNOMED, ...ROUTES[values.route]),
     doseAndRate: [{ doseQuantity: quantity(values.dose, values.unit, DOSE_UNITS[values.unit]) }],
   });
 }
 
-/** @type {(values: Values, context: Context) => any} */
-export function medication(values, { patient, user, now }) {
-  const common = { status: 'active', medicationCodeableConcept: namedConcept(values), subject: patient };
+/** @type {(values: Values, context: PatientContext, code: any) => any} */
+export function medication(values, { patient, user, now }, code) {
+  const common = { status: 'active', medicationCodeableConcept: code, subject: patient };
   return values.source === 'reported'
     ? resource('MedicationStatement', { ...common, dateAsserted: localDateTime(now), informationSource: patient, dosage: [dosage(values)] })
     : resource('MedicationRequest', {
@@ -170,7 +170,7 @@ export function medication(values, { patient, user, now }) {
 /**
  * Returns one Observation for each measurement. The two blood pressures are the components of one Observation.
  *
- * @type {(values: Values, context: Context) => any[]}
+ * @type {(values: Values, context: PatientContext) => any[]}
  */
 export function vitalSigns(values, { patient, user }) {
   /** @param {string} name */
@@ -199,7 +199,7 @@ export function vitalSigns(values, { patient, user }) {
 
 /**
  * @param {Values} values
- * @param {Context} context
+ * @param {PatientContext} context
  * @param {Record<string, unknown>} attachment
  */
 export const documentReference = (values, { patient, user, now }, attachment) => resource('DocumentReference', {
@@ -214,31 +214,10 @@ export const documentReference = (values, { patient, user, now }, attachment) =>
   content: [{ attachment }],
 });
 
-/** @type {(medicine: any, values: Values) => any} */
-export function stopped(medicine, { reason }) {
-  const statusReason = medicine.resourceType === 'MedicationStatement' ? [{ text: reason }] : { text: reason };
-  return { ...withoutDoubts(medicine), status: 'stopped', ...reason && { statusReason } };
-}
-
-/**
- * The clinician's decision settles every doubt. A stored end in the future or before the onset would keep the problem
- * current, and is removed.
- *
- * @type {(condition: any, values: Values) => any}
- */
-export function resolved(condition, { abatement }) {
-  const next = {
-    ...withoutDoubts(condition),
-    clinicalStatus: concept(`${HL7}/condition-clinical`, 'resolved'),
-    ...abatement && { abatementDateTime: abatement },
-  };
-  return abatement || resolution(next, Date.now()).isPast ? next : Object.fromEntries(Object.entries(next).filter(([name]) => !/^_?abatement/.test(name)));
-}
-
 /**
  * Returns a clinician's decision on a reconciled line.
  *
- * @type {(elements: Record<string, unknown>, values: Values, context: Context) => any}
+ * @type {(elements: Record<string, unknown>, values: Values, context: PatientContext) => any}
  */
 export const decision = (elements, { reason }, { patient, user, now }) => resource('DetectedIssue', {
   status: 'final', ...elements, patient, identifiedDateTime: localDateTime(now), author: user, detail: reason,

@@ -28,13 +28,13 @@ export const noteAttachment = (text) => ({ contentType: 'text/plain; charset=utf
  * @param {View} view
  * @param {Entry} patient
  * @param {File} file
- * @param {(attachment: Record<string, unknown>) => any} build returns the DocumentReference for an attachment
+ * @param {any} document a DocumentReference whose attachment has no content yet
  * @returns {Promise<import('../change.js').Submission>}
  */
-export async function fileSubmission({ server }, patient, file, build) {
+export async function fileSubmission({ server }, patient, file, document) {
   const data = base64(new Uint8Array(await file.arrayBuffer()));
-  const document = build({ contentType: file.type || 'application/octet-stream', data, size: file.size, title: file.name });
-  const body = { ...document, id: crypto.randomUUID(), subject: { reference: `Patient/${await fhirId(patient)}` } };
+  const attachment = { contentType: file.type || 'application/octet-stream', data, size: file.size, title: file.name, ...document.content[0].attachment };
+  const body = { ...document, subject: { reference: `Patient/${await fhirId(patient)}` }, content: [{ attachment }] };
   return async () => {
     const { headers } = await server.send('/fhir/DocumentReference', { method: 'POST', body, headers: { prefer: 'respond-async' } });
     // A pending change is named by its status URL, and a committed one by the version id.

@@ -33,7 +33,8 @@ const R5 = 'http://hl7.org/fhir/5.0/StructureDefinition/extension-';
 const NICTIZ = 'http://nictiz.nl/fhir/StructureDefinition/';
 
 /** National profiles use these extensions for elements that FHIR R4 lacks. */
-const PERIODS_OF_USE = [`${R5}MedicationRequest.effectiveDosePeriod`, `${NICTIZ}ext-TimeInterval.Period`, `${NICTIZ}zib-Medication-PeriodOfUse`];
+export const EFFECTIVE_DOSE_PERIOD = `${R5}MedicationRequest.effectiveDosePeriod`;
+const PERIODS_OF_USE = [EFFECTIVE_DOSE_PERIOD, `${NICTIZ}ext-TimeInterval.Period`, `${NICTIZ}zib-Medication-PeriodOfUse`];
 const RENDERED_DOSAGES = [`${R5}MedicationRequest.renderedDosageInstruction`, `${R5}MedicationStatement.renderedDosageInstruction`, `${NICTIZ}ext-RenderedDosageInstruction`];
 const ADHERENCE = `${R5}MedicationStatement.adherence`;
 
@@ -42,6 +43,9 @@ const anyExtension = (resource, urls) => many(resource.extension).find((each) =>
 
 /** @type {(resource: Json) => Json} */
 export const periodOfUse = (resource) => resource.effectivePeriod ?? anyExtension(resource, PERIODS_OF_USE)?.valuePeriod;
+
+/** @type {(resource: Json) => Json} */
+export const renderedDosage = (resource) => anyExtension(resource, RENDERED_DOSAGES);
 
 /**
  * Returns the recorded adherence if it says that the patient does not take the medication.
@@ -143,7 +147,7 @@ function classify(resource, context) {
 /** @type {(resource: Json, context: Context) => Findings} */
 export function readMedication(resource, context) {
   const { group, label } = classify(resource, context);
-  const rendered = anyExtension(resource, RENDERED_DOSAGES);
+  const rendered = renderedDosage(resource);
   const authored = formatDate(resource.authoredOn);
   const asserted = formatDate(resource.dateAsserted);
   const reasons = [formatConcepts(resource.reasonCode), ...many(resource.reasonReference).map((each) => referenceTitle(each, resource, context))].filter(Boolean);

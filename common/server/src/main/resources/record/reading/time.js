@@ -99,7 +99,7 @@ export const clinicalDate = (resource) => textOf(resource.effectiveDateTime ?? r
   ?? resource.authoredOn ?? resource.occurrenceDateTime ?? resource.occurrencePeriod?.start ?? resource.performedDateTime
   ?? resource.performedPeriod?.start ?? resource.period?.start ?? resource.period?.end ?? resource.started ?? resource.start
   ?? resource.whenHandedOver ?? resource.recordedDate ?? resource.dateAsserted ?? resource.created ?? resource.createdDateTime
-  ?? resource.date ?? resource.issued ?? resource.dateTime ?? resource.authored ?? resource.recorded ?? resource.sent ?? resource.startDate);
+  ?? resource.content?.[0]?.attachment?.creation ?? resource.date ?? resource.issued ?? resource.dateTime ?? resource.authored ?? resource.recorded ?? resource.sent ?? resource.startDate);
 
 /**
  * Returns the instant by which a resource is ordered. An undated resource is older than all others.

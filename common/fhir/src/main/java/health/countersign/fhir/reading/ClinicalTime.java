@@ -36,6 +36,7 @@ public final class ClinicalTime {
         "dateAsserted",
         "created",
         "createdDateTime",
+        "content/0/attachment/creation",
         "date",
         "issued",
         "dateTime",

@@ -84,7 +84,7 @@ public record RecentActivity<T>(Optional<T> lastVisit, Optional<T> nextVisit, St
         return NEWS_TYPES.contains(text(resource, "resourceType"))
                 && Stream.of(
                                 ClinicalTime.dateOf(resource),
-                                text(firstPresent(resource, "recordedDate", "dateAsserted")))
+                                text(firstPresent(resource, "recordedDate", "dateAsserted", "date")))
                         .flatMap(date -> FhirDate.parse(date).stream())
                         .anyMatch(date -> !date.start(zone).isBefore(threshold));
     }

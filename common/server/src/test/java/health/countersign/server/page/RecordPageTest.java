@@ -113,6 +113,12 @@ class RecordPageTest {
     }
 
     @Test
+    void modulesDoTheDailyTasks() throws Exception {
+        assertThat(NodeJsModuleRunner.withVerifier(directory, "tasks.mjs").run("tasks.mjs", List.of()))
+                .contains("fail 0");
+    }
+
+    @Test
     void modulesLoadAndOverrideClinicalWarnings() throws Exception {
         assertThat(NodeJsModuleRunner.withVerifier(directory, "clinical-warnings.mjs")
                         .run("clinical-warnings.mjs", List.of()))

@@ -1,0 +1,100 @@
+// The form that changes the dose of a medication.
+
+import { el } from '../element.js';
+import { quiet } from '../parts.js';
+import { formatConcept, formatUnit } from '../reading/datatypes.js';
+import { formatDosage, formatDosages, formatTiming } from '../reading/dosage.js';
+import { distinct, many } from '../reading/json.js';
+import { termField } from '../terms/field.js';
+import { checkDosage } from './add-forms.js';
+import { baseOf, doseChange, doseValues, exceedsForm, KEEP, keptElements, onlyDosage, plainDose, schedule } from './dose.js';
+import { checkbox, decimal, input, row, select, textArea } from './fields.js';
+import { contextOf } from './forms.js';
+import { allergyLine, notice, scopeSummary } from './notices.js';
+import { DOSE_UNITS, FREQUENCIES, ROUTES, today } from './resources.js';
+import { membersOf, scopeOf } from './tasks.js';
+import { words } from './words.js';
+import { leavesConflict } from './writes.js';
+
+/** @typedef {import('../view.js').Entry} Entry */
+/** @typedef {import('../view.js').View} View */
+/** @typedef {import('./resources.js').Values} Values */
+
+/** Any new dose shows whether other entries will contradict it. */
+const SAMPLE_DOSE = { dose: '0.123', unit: 'mg', frequency: 'daily' };
+
+/** @type {(instruction: any, initial: Values) => unknown[]} */
+function dosageFields(instruction, initial) {
+  /** @type {(name: 'unit' | 'frequency' | 'route', offered: object, describe: () => string) => HTMLElement} */
+  function list(name, offered, describe) {
+    const value = initial[name];
+    return select(name, ['', ...value === KEEP ? [KEEP] : [], ...Object.keys(offered)], { value, required: name !== 'route' }, value === KEEP ? { [KEEP]: describe() } : {});
+  }
+  const kept = formatDosage(keptElements(instruction));
+  const date = (/** @type {'start' | 'end'} */ name) => input(name, { type: 'date', min: today(), max: '9999-12-31', value: initial[name] });
+  return [
+    row(decimal('dose', { required: true, value: initial.dose, autofocus: true }), list('unit', DOSE_UNITS, () => formatUnit(plainDose(instruction)))),
+    row(list('frequency', FREQUENCIES, () => formatTiming(schedule(instruction))), list('route', ROUTES, () => formatConcept(instruction.route))),
+    checkbox('asNeeded', { checked: Boolean(initial.asNeeded) }),
+    kept && quiet(words.notices.kept(kept)),
+    row(select('source', ['ordered', 'reported'], { value: initial.source }), date('end')),
+    initial.start && date('start'),
+  ];
+}
+
+/**
+ * A text that was written for the old dose can repeat it.
+ *
+ * @type {(initial: Values) => unknown[]}
+ */
+const textFields = ({ instructions, comment }) => [
+  textArea('instructions', { value: instructions }),
+  comment && textArea('comment', { value: comment }),
+  (instructions || comment) && checkbox('textsFit', { required: true }),
+];
+
+/**
+ * Returns the dosages that the form would flatten, or an empty list if its fields show all of the dosage.
+ *
+ * @type {(entry: Entry, base: Entry, view: View) => string[]}
+ */
+function flattened(entry, base, view) {
+  const current = membersOf(entry, view).filter(({ role }) => role === 'current').map((member) => member.entry.resource);
+  const dosages = distinct(current.map((resource) => formatDosages(many(resource.dosageInstruction ?? resource.dosage))));
+  if (!exceedsForm(base.resource) && dosages.length <= 1) return [];
+  return dosages.length > 0 ? dosages : view.record.read(base).details.slice(0, 1);
+}
+
+/** @type {(entry: Entry, view: View) => import('./forms.js').Form} */
+export function doseForm(entry, view) {
+  const [scope, base] = [scopeOf('dose', entry, view), baseOf(entry, view)];
+  const initial = doseValues(base.resource, Date.now());
+  const product = base.resource.medicationCodeableConcept ?? { text: view.record.title(base) };
+  const term = termField(view, { label: words.fields.medication, kind: 'medication', required: true, value: product });
+  const changedProduct = () => (term.concept() === product ? undefined : term.concept());
+  const lost = flattened(entry, base, view);
+  const isUnchanged = (/** @type {Values} */ values) => lost.length === 0 && !changedProduct() && Object.keys(initial).every((name) => (values[name] ?? '') === initial[name]);
+  return {
+    title: words.titles.dose,
+    reason: 'dose changed',
+    entries: scope.entries,
+    hasWarnings: true,
+    fields: [
+      allergyLine(view),
+      scopeSummary(scope, view),
+      leavesConflict(view.record, 'medications', doseChange(entry, view, { ...initial, ...SAMPLE_DOSE }, contextOf(view))) && notice(words.notices.conflict),
+      lost.length > 0 && el('div', { class: 'notice' }, el('p', {}, words.notices.flattened), lost.map((text) => el('p', {}, el('strong', {}, text))),
+        checkbox('replaceDosage', { required: true })),
+      term.element,
+      dosageFields(onlyDosage(base.resource), initial),
+      textFields(initial),
+      input('reason'),
+      quiet(words.notices.doseChange, base.resource.dispenseRequest && ` ${words.notices.dispenseRequest}`),
+    ],
+    check: (values) => ({
+      ...checkDosage(values),
+      ...values.dose === initial.dose && values.unit === initial.unit && { dose: isUnchanged(values) && words.errors.unchanged },
+    }),
+    writes: (values, context) => doseChange(entry, view, values, context, changedProduct()),
+  };
+}

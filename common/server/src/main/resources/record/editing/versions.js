@@ -1,0 +1,92 @@
+// Derives new versions of stored resources. Each function keeps all elements that it does not name.
+
+import { mistaken } from '../change.js';
+import { HL7, isStated } from '../reading/datatypes.js';
+import { join, many } from '../reading/json.js';
+import { resolution } from '../reading/resolution.js';
+import { namingConcept } from '../reading/title.js';
+import { withoutDoubts } from '../reading/uncertainty.js';
+import { concept, localDateTime } from './resources.js';
+import { words } from './words.js';
+
+/** @typedef {import('./resources.js').Values} Values */
+/** @typedef {import('./resources.js').Context} Context */
+/** @typedef {(resource: any, values: Values, context: Context) => any} Update */
+
+/**
+ * Returns a copy without the elements whose names match. The extensions of a primitive element go with it.
+ *
+ * @type {(element: any, names: RegExp) => any}
+ */
+export const without = (element, names) => Object.fromEntries(Object.entries(element).filter(([name]) => !names.test(name.replace(/^_/, ''))));
+
+/** @type {(resource: any, text: string, context: Context) => any} */
+export const withNote = (resource, text, { user, now }) => ({ ...resource, note: [...many(resource.note), { authorString: user.display, time: localDateTime(now), text }] });
+
+/**
+ * A generated narrative would repeat the earlier status. It stays if nothing else names the entry.
+ *
+ * @type {(resource: any) => any}
+ */
+const withoutGeneratedText = (resource) => (resource.text?.status === 'generated' && (isStated(namingConcept(resource)) || resource.medicationReference)
+  ? without(resource, /^text$/) : resource);
+
+/** A clinician's decision on the status settles every doubt. @type {(resource: any) => any} */
+const decided = (resource) => withoutGeneratedText(withoutDoubts(resource));
+
+/** @type {(medicine: any, values: Values) => any} */
+export function stopped(medicine, { reason }) {
+  const statusReason = medicine.resourceType === 'MedicationStatement' ? [{ text: reason }] : { text: reason };
+  return { ...decided(medicine), status: 'stopped', ...reason && { statusReason } };
+}
+
+/**
+ * A stored end in the future or before the onset would keep the problem current, and is removed.
+ *
+ * @type {(condition: any, values: Values) => any}
+ */
+export function resolved(condition, { abatement }) {
+  const next = { ...decided(condition), clinicalStatus: concept(`${HL7}condition-clinical`, 'resolved'), ...abatement && { abatementDateTime: abatement } };
+  return abatement || resolution(next, Date.now()).isPast ? next : without(next, /^abatement/);
+}
+
+/** @type {(clinical: string, verification?: string) => any} */
+const allergyStatus = (clinical, verification) => ({
+  clinicalStatus: concept(`${HL7}allergyintolerance-clinical`, clinical),
+  ...verification && { verificationStatus: concept(`${HL7}allergyintolerance-verification`, verification) },
+});
+
+/** @type {Update} */
+export const confirmed = (allergy, { comment }, context) => withNote(
+  { ...decided(allergy), ...allergyStatus('active', 'confirmed') }, join(': ', [words.notes.confirmed(context.user.display), comment]), context);
+
+/** @type {Update} */
+export const withdrawn = (resource, { reason }, context) => withNote(mistaken(decided(resource)), `${words.notes.mistaken}: ${reason}`, context);
+
+/**
+ * A refuted allergy also becomes inactive, because one that has a reaction would otherwise stay current.
+ *
+ * @type {Update}
+ */
+export function ended(allergy, values, context) {
+  if (values.outcome === 'mistaken') return withdrawn(allergy, values, context);
+  const [status, text] = values.outcome === 'refuted' ? [allergyStatus('inactive', 'refuted'), words.notes.refuted] : [allergyStatus('resolved'), words.notes.resolved];
+  return withNote({ ...decided(allergy), ...status }, `${text}: ${values.reason}`, context);
+}
+
+/**
+ * Sets the day on which a document was written. In FHIR R4, `date` is the time at which the reference to it was created.
+ *
+ * @type {(document: any, values: Values) => any}
+ */
+export function dated(document, { written }) {
+  const [first, ...others] = many(document.content);
+  return { ...document, content: [{ ...first, attachment: { ...without(first.attachment, /^creation$/), ...written && { creation: written } } }, ...others] };
+}
+
+/**
+ * Returns the function with which a form writes a new version of each of some entries.
+ *
+ * @type {(entries: import('../view.js').Entry[], update: Update) => (values: Values, context: Context) => import('./writes.js').Write[]}
+ */
+export const newVersions = (entries, update) => (values, context) => entries.map((entry) => ({ card: entry.card, resource: update(context.stored(entry), values, context) }));
