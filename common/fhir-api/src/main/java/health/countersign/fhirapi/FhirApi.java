@@ -7,6 +7,7 @@ import health.countersign.fhirapi.bulk.RemovalLogMaintenance;
 import health.countersign.fhirapi.cds.CdsHooksApi;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.PageRequest;
+import health.countersign.fhirapi.term.TermsApi;
 import health.countersign.fhirapi.warning.WarningService;
 import health.countersign.fhirapi.warning.WarningsApi;
 import health.countersign.fhirapi.warning.WriteWarningChecker;
@@ -30,7 +31,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The FHIR R4 endpoints under {@code /fhir}, and the endpoints for clinical warnings. */
+/** The FHIR R4 endpoints under {@code /fhir}, and the endpoints for clinical warnings and terms. */
 public final class FhirApi {
     private final BaseDefinitionValidator validation = new BaseDefinitionValidator();
     private final SharedApiDependencies member;
@@ -106,6 +107,7 @@ public final class FhirApi {
         new BulkExportApi(member.self(), store, requests, new ExportService(store, auditor, member.clock()))
                 .mount(router);
         new WarningsApi(member.self(), store, auditor, warnings).mount(router);
+        new TermsApi(member.self(), store, member.clock()).mount(router);
         new GroupApi(store, requests, auditor).mount(router);
         new FhirOperationsApi(store, requests, read, validation).mount(router);
         // Rejects unsupported interactions. This route must come after the routes of supported $operations, and before

@@ -243,6 +243,56 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/terms/search:
+    post:
+      operationId: suggestTerms
+      tags: [Cards]
+      summary: Suggest coded terms for a form field
+      description: |
+        Returns up to ten terms that the organization's recent entries use, with the most used first. A term appears only
+        if at least two patients have the same code with the same display. Entries that are restricted, entered in error,
+        or on a locked or read-only card do not count. Instead of the two scopes, the token can have SMART scopes to search
+        and create all entries of the kind. The request is not recorded in the audit log.
+      security: [{token: ["cards:read", "cards:write"]}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [kind, text]
+              additionalProperties: false
+              properties:
+                kind: {type: string, enum: [allergen, problem, medication, test]}
+                text:
+                  type: string
+                  maxLength: 100
+                  description: The start of a code, or the starts of words in any order. Case and accents are ignored.
+            example: {kind: test, text: potas ser}
+      responses:
+        "200":
+          description: The matching terms.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [terms]
+                properties:
+                  terms:
+                    type: array
+                    items:
+                      type: object
+                      required: [system, code, display]
+                      properties:
+                        system: {type: string}
+                        code: {type: string}
+                        display: {type: string}
+                        unit: {type: string, description: "The UCUM code of a test's unit, if at least 80% of the cards use it."}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/receivables:
     get:
       operationId: listReceivables

@@ -2,6 +2,7 @@ package health.countersign.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.fhirapi.term.TermsApi;
 import health.countersign.fhirapi.warning.WarningsApi;
 import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionComponents;
@@ -24,6 +25,7 @@ class ApiDocumentTest {
         api.mountOpen(router);
         api.mount(router);
         new WarningsApi(null, null, null, null).mount(router);
+        new TermsApi(null, null, null).mount(router);
 
         assertThat(ApiRouteLister.documented(MemberApiRouter.document())).isEqualTo(ApiRouteLister.mounted(router));
     }

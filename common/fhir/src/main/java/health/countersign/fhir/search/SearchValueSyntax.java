@@ -63,7 +63,7 @@ public final class SearchValueSyntax {
     }
 
     /** Normalizes case, accents and character width for comparison. */
-    static String fold(String text) {
+    public static String fold(String text) {
         String plain = text;
         if (text.chars().anyMatch(letter -> letter > 127)) {
             plain = Normalizer.normalize(text, Normalizer.Form.NFKD).replaceAll("\\p{M}", "");

@@ -52,6 +52,15 @@ public record ResourceRepository(SqlSession session) {
                         : Optional.empty());
     }
 
+    /** Finds a version of an entry, if it is still the current one. */
+    public Optional<CurrentResourceVersion> current(Version version) {
+        return session.one(
+                SELECT + "WHERE r.ord = ? AND r.place = ?",
+                CurrentResourceVersion::row,
+                version.ord(),
+                version.place());
+    }
+
     /**
      * Returns the entries of a type that have the given identifier.
      *

@@ -140,6 +140,8 @@ public final class MemberAccessMatrix {
         rows.put("GET /v1/cards/:card/accounts", () -> expectOnCards("/accounts", HttpMethod.GET, this::partyStatus));
         rows.put("GET /v1/cards/:card/warnings", () -> expectOnCards("/warnings", HttpMethod.GET, this::partyStatus));
         rows.put("POST /v1/cards/:card/warnings", () -> expectOnCards("/warnings", HttpMethod.POST, parties -> 400));
+        int terms = canaries.reads(service, Section.MEDICAL, Parties.ALL) ? 400 : 403;
+        rows.put("POST /v1/terms/search", () -> expectOwn(HttpMethod.POST, "/v1/terms/search", terms));
         rows.put("GET /v1/unbilled-visits", () -> expectOwn(HttpMethod.GET, "/v1/unbilled-visits", visits));
         String pairs = "/v1/possible-duplicates";
         rows.put("GET " + pairs, () -> expectOwn(HttpMethod.GET, pairs, 200));
