@@ -25,6 +25,7 @@ class TermField {
   #chosen = null;
   /** Whether the code came with the text. It stays true if the user edits that code, which still belongs to the text. */
   #isCodeBoundToText = false;
+  #isCodeRemoved = false;
   #status = el('p', { class: 'term-status quiet', role: 'status' });
   #input;
   #coding;
@@ -45,10 +46,12 @@ class TermField {
     this.#coding = new CodingControls(SYSTEMS_BY_KIND[kind]);
     this.#coding.element.addEventListener('input', () => {
       this.#chosen = null;
+      this.#isCodeRemoved = false;
       this.#report('');
     });
     this.element = el('div', { class: 'term-field' },
-      el('div', { class: 'term-box' }, labeledControl(label, { required }, this.#input), this.#status, this.#list.element), this.#coding.element);
+      el('div', { class: 'term-box' }, labeledControl(label, { required }, this.#input), this.#status, this.#list.element, this.#list.announcement),
+      this.#coding.element);
     if (value) this.#set(value);
   }
 
@@ -71,6 +74,7 @@ class TermField {
     this.#coding.set(coding);
     this.#chosen = { concept, unit };
     this.#isCodeBoundToText = coding !== undefined;
+    this.#isCodeRemoved = false;
   }
 
   /** @param {Term} term */
@@ -82,10 +86,13 @@ class TermField {
   }
 
   #onTyped() {
-    if (this.#isCodeBoundToText) this.#coding.set();
-    if (this.#isCodeBoundToText || this.#status.textContent !== words.unavailable) this.#report(this.#isCodeBoundToText ? words.codeRemoved : '');
+    if (this.#isCodeBoundToText) {
+      this.#coding.set();
+      this.#isCodeBoundToText = false;
+      this.#isCodeRemoved = true;
+      this.#report('');
+    }
     this.#chosen = null;
-    this.#isCodeBoundToText = false;
     this.#list.show([]);
     this.#loader.load(this.#input.value.trim());
   }
@@ -93,8 +100,7 @@ class TermField {
   /** @param {Term[] | null} terms */
   #suggest(terms) {
     this.#list.show(terms ?? []);
-    const outcome = terms === null ? words.unavailable : terms.length === 0 ? words.none : words.found(terms.length);
-    if (this.#status.textContent !== words.codeRemoved) this.#report(outcome);
+    this.#report(terms === null ? words.unavailable : terms.length === 0 ? words.none : '');
   }
 
   /** @param {KeyboardEvent} event */
@@ -109,8 +115,9 @@ class TermField {
     this.#list.show([]);
   }
 
-  /** @param {string} text is announced by screen readers, so an unchanged text is not set again */
-  #report(text) {
+  /** @param {string} notice is announced by screen readers, so an unchanged text is not set again */
+  #report(notice) {
+    const text = [this.#isCodeRemoved && words.codeRemoved, notice].filter(Boolean).join(' ');
     if (this.#status.textContent !== text) this.#status.textContent = text;
   }
 }

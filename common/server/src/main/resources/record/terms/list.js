@@ -17,6 +17,9 @@ export class SuggestionList {
     onmousedown: (/** @type {Event} */ event) => event.preventDefault(),
   });
 
+  /** Tells screen readers how many options the list has. */
+  announcement = el('p', { class: 'term-announcement', 'aria-live': 'polite' });
+
   /** @type {Term[]} */
   #terms = [];
   #highlighted = -1;
@@ -43,6 +46,7 @@ export class SuggestionList {
       { id: `${this.element.id}-${index}`, role: 'option', onclick: () => this.#onChoose(term) },
       el('span', {}, term.display), ' ', el('span', { class: 'term-code' }, codeLabel(term)))));
     this.element.hidden = !this.isOpen;
+    this.announcement.textContent = this.isOpen ? words.found(terms.length) : '';
     this.#input.setAttribute('aria-expanded', String(this.isOpen));
     this.#highlight(-1);
     if (this.isOpen) this.element.scrollIntoView({ block: 'nearest' });
