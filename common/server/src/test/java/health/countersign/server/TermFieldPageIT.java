@@ -60,7 +60,8 @@ class TermFieldPageIT extends MemberApiTestBase {
         openForm(width);
         field("name").fill("meni");
 
-        assertThat(options()).hasText(new String[] {"Meningitis <b> SNOMED CT 7180009", MENIERE + " SNOMED CT " + CODE});
+        assertThat(options())
+                .hasText(new String[] {"Meningitis <b> SNOMED CT 7180009", MENIERE + " SNOMED CT " + CODE});
         assertThat(field("code")).isEmpty();
         checkPage();
         field("name").press("Escape");
@@ -68,7 +69,8 @@ class TermFieldPageIT extends MemberApiTestBase {
         field("name").press("ArrowDown");
         assertThat(options()).hasCount(2);
         field("name").press("ArrowUp");
-        assertThat(field("name")).hasAttribute("aria-activedescendant", options().last().getAttribute("id"));
+        assertThat(field("name"))
+                .hasAttribute("aria-activedescendant", options().last().getAttribute("id"));
         field("name").press("Enter");
         assertThat(field("name")).hasValue(MENIERE);
         assertThat(field("code")).hasValue(CODE);
@@ -162,7 +164,9 @@ class TermFieldPageIT extends MemberApiTestBase {
     }
 
     private void click(String name) {
-        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true))
+        page.getByRole(
+                        AriaRole.BUTTON,
+                        new Page.GetByRoleOptions().setName(name).setExact(true))
                 .click();
     }
 

@@ -54,7 +54,8 @@ enum TermKind {
     /** Returns the entry types, and the types to which those entries refer for their terms. */
     List<String> readTypes() {
         return this == MEDICATION
-                ? Stream.concat(entryTypes().stream(), Stream.of(MEDICATION_TYPE)).toList()
+                ? Stream.concat(entryTypes().stream(), Stream.of(MEDICATION_TYPE))
+                        .toList()
                 : entryTypes();
     }
 

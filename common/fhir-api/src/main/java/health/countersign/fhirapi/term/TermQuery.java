@@ -45,7 +45,9 @@ final class TermQuery {
     }
 
     private static Stream<String> words(String text) {
-        return WORD.matcher(SearchValueSyntax.fold(text).replace("ß", "ss")).results().map(word -> " " + word.group());
+        return WORD.matcher(SearchValueSyntax.fold(text).replace("ß", "ss"))
+                .results()
+                .map(word -> " " + word.group());
     }
 
     /** ICD codes are written with and without their dot. */

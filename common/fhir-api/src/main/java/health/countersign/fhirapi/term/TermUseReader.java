@@ -117,6 +117,9 @@ final class TermUseReader {
 
     private static String unit(JsonNode quantity) {
         String code = FhirJson.text(quantity, "code");
-        return FhirJson.text(quantity, "system").equals(UCUM) && UCUM_CODE.matcher(code).matches() ? code : "";
+        return FhirJson.text(quantity, "system").equals(UCUM)
+                        && UCUM_CODE.matcher(code).matches()
+                ? code
+                : "";
     }
 }

@@ -59,7 +59,8 @@ public final class TermsApi {
                 .map(tree -> StrictObjectReader.read(
                         tree, fields -> new TermQuery(TermKind.parse(fields.string("kind")), fields.string("text"))))
                 .compose(query -> suggest(query, caller, Cancellation.of(context)))
-                .compose(terms -> ApiResponse.json(200, toJson(terms).toBuffer()).send(context))
+                .compose(
+                        terms -> ApiResponse.json(200, toJson(terms).toBuffer()).send(context))
                 .onFailure(context::fail);
     }
 

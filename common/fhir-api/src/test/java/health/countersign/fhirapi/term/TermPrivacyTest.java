@@ -107,7 +107,9 @@ class TermPrivacyTest extends TermsFixture {
                 "user/Observation.cruds",
                 "user/Condition.c user/Condition.rs?category=problem-list-item");
 
-        assertThat(insufficient).map(scopes -> post(A, scopes, body).statusCode()).containsOnly(403);
+        assertThat(insufficient)
+                .map(scopes -> post(A, scopes, body).statusCode())
+                .containsOnly(403);
         assertThat(post("insurer", STAFF, body).statusCode()).isEqualTo(403);
         assertThat(post(A, "user/Condition.cs", body).statusCode()).isEqualTo(200);
     }
@@ -115,10 +117,12 @@ class TermPrivacyTest extends TermsFixture {
     /** The clock stands still, so the term must vanish without a new index. */
     private void assertRemovedAt(List<String> organizations, Consumer<CardId> change) {
         CardId card = patients(2, condition("c", HIV));
-        organizations.forEach(each -> assertThat(suggest(each, "problem", "hiv")).hasSize(1));
+        organizations.forEach(
+                each -> assertThat(suggest(each, "problem", "hiv")).hasSize(1));
 
         change.accept(card);
 
-        organizations.forEach(each -> assertThat(suggest(each, "problem", "hiv")).isEmpty());
+        organizations.forEach(
+                each -> assertThat(suggest(each, "problem", "hiv")).isEmpty());
     }
 }

@@ -23,7 +23,9 @@ public record CodedTerm(String system, String code, String display) {
         return Codings.realCodings(concept).stream()
                 .limit(MAX_CODINGS)
                 .map(coding -> new CodedTerm(
-                        Codings.systemOf(coding), text(coding, "code"), text(coding, "display").strip()))
+                        Codings.systemOf(coding),
+                        text(coding, "code"),
+                        text(coding, "display").strip()))
                 .filter(term -> CODE.matcher(term.code).matches()
                         && DISPLAY.matcher(term.display).matches()
                         && !term.display.equals(term.code))
