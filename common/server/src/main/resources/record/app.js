@@ -1,6 +1,7 @@
 // Signs the user in, draws the header, and shows the page that the address names.
 
 import { Access } from './access.js';
+import { labels } from './chart/words.js';
 import { charter, Consortium } from './consortium.js';
 import { duplicatesPart } from './duplicates.js';
 import { el } from './element.js';
@@ -27,7 +28,13 @@ function recordAddress() {
   return query.toString();
 }
 
-const brand = (name) => el('p', { class: 'brand' }, el('img', { src: 'icon.svg', alt: '', width: 28, height: 28 }), name);
+const brand = (name) => el('p', { class: 'brand' }, el('img', { src: 'icon.svg', alt: '', width: 28, height: 28 }), el('span', {}, name));
+
+/** Shows and hides the controls that do not fit the header of a phone. */
+function menuButton() {
+  const menu = button('', () => { menu.ariaExpanded = String(menu.ariaExpanded !== 'true'); }, { class: 'menu', 'aria-label': labels.menu, 'aria-expanded': 'false' });
+  return menu;
+}
 
 /** Shows who is signed in, with the choice of language and the sign-out button. */
 function account(access) {
@@ -60,12 +67,13 @@ class Page {
     const mayRequestEmergency = isStaffWithFullAccess && this.consortium.reads(this.organization, 'medical');
     top.replaceChildren(
       el('a', { class: 'skip', href: '#main' }, words.skip),
+      menuButton(),
       brand(this.consortium.name(this.organization)),
       el('nav', { 'aria-label': words.mainMenu }, isGuardian(this.access.claims) && link(words.guardianPatients, ''), !this.isPatient && link(words.find, ''),
         isStaffWithFullAccess && link(words.workLists, '?worklists'), button(words.print, () => print()),
         mayRequestEmergency && button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card)), { class: 'urgent' })),
       ...account(this.access),
-      this.emergency ? el('p', { class: 'alarm', role: 'alert' }, words.emergencyOn(this.emergency.reason), ' ', button(words.emergencyEnd, () => this.turn(null))) : '',
+      this.emergency ? el('p', { class: 'alarm', role: 'alert' }, el('span', {}, words.emergencyOn(this.emergency.reason)), ' ', button(words.emergencyEnd, () => this.turn(null))) : '',
     );
   }
 
@@ -83,6 +91,7 @@ class Page {
     const to = event.target.closest('a[data-inside]');
     if (!to || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
+    top.querySelector('.menu').ariaExpanded = 'false';
     if (to.href !== location.href) history.pushState(null, '', to.href);
     this.navigate();
   }

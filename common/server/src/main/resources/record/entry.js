@@ -3,7 +3,7 @@
 import { currentEntries, sourceName, sourceNames } from './attribution.js';
 import { correctMistake } from './change.js';
 import { labels } from './chart/words.js';
-import { rowWarnings } from './clinical-warnings/rows.js';
+import { followFindings, rowWarnings, withoutUnassessed } from './clinical-warnings/rows.js';
 import { confidentiality } from './consent-terms.js';
 import { entryActions, separateButton } from './editing/actions.js';
 import { el } from './element.js';
@@ -31,17 +31,25 @@ export function source(entry, view) {
 }
 
 /** Returns the labels that change the meaning of an entry, such as "ruled out", and its confidentiality. */
-const qualifiers = (entry, view) => [...view.record.read(entry).labels, words.levels[confidentiality(entry.resource)]].filter(Boolean)
-  .map((text) => [' ', el('span', { class: 'label' }, text)]);
+export const labelsOf = (entry, view) => [...view.record.read(entry).labels, words.levels[confidentiality(entry.resource)]].filter(Boolean);
+
+export const qualifiers = (entry, view) => labelsOf(entry, view).map((text) => [' ', el('span', { class: 'label' }, text)]);
 
 /** Returns a button that opens the details of an entry. A name never appears without its qualifiers. */
 export const name = (entry, view, text = view.record.title(entry)) => [
-  el('button', { type: 'button', class: 'name', onclick: () => open(entry, view) }, text), qualifiers(entry, view)];
+  el('button', { type: 'button', class: 'name', onclick: () => openEntry(entry, view) }, text), qualifiers(entry, view)];
 
 /** Returns the comments of an entry's authors. */
 export const notes = (entry, view) => view.record.read(entry).notes.map((text) => el('span', { class: 'entry-note' }, text));
 
-const details = (entry, view) => [el('div', { class: 'entry-details' }, view.record.read(entry).details.join(' · ')), notes(entry, view)];
+function details(entry, view) {
+  const texts = view.record.read(entry).details;
+  const line = el('div', { class: 'entry-details' }, texts.join(' · '));
+  if (entry.type === 'Observation') {
+    followFindings(entry, view, (findings) => { line.textContent = (findings.length > 0 ? texts.map(withoutUnassessed).filter(Boolean) : texts).join(' · '); });
+  }
+  return [line, notes(entry, view)];
+}
 
 /** Returns one entry of a line as it reads on its own. */
 const memberEntry = ({ entry, reading }) => ({ ...entry, reading });
@@ -80,11 +88,12 @@ async function elements(entry, view) {
   const { allElements } = await import('./chart/element-list.js');
   return allElements(entry.resource, (reference) => {
     const target = view.record.target(entry, reference);
-    return target && { title: view.record.title(target), open: () => open(target, view) };
+    return target && { title: view.record.title(target), open: () => openEntry(target, view) };
   });
 }
 
-function open(entry, view) {
+/** Opens the details of an entry. */
+export function openEntry(entry, view) {
   const box = dialog(view.record.title(entry),
     el('div', { class: 'entry-summary', tabindex: '-1', autofocus: true }, qualifiers(entry, view), details(entry, view), variants(entry, view), source(entry, view),
       rowWarnings(entry, view), allEntries(entry, view)),

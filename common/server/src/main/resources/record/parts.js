@@ -1,6 +1,7 @@
 // Pieces of which all parts of the page are made. "Nothing there" and "not read" never look alike.
 
 import { el } from './element.js';
+import { filterable, rowText } from './filter/filter.js';
 import { locator } from './redraw.js';
 import { words } from './words.js';
 
@@ -72,42 +73,64 @@ export const whenLoaded = (root, timeoutMillis) => new Promise((resolve) => {
   check();
 });
 
-/** The first of many, and a button for more: a browser takes long for thousands. */
-function some(all, most, show, place, between) {
+/**
+ * Shows the first page of a list, and returns the button for the next one. A browser takes long to draw thousands of rows.
+ *
+ * @param {number} total
+ * @param {number} pageSize
+ * @param {(from: number, to: number) => Element | undefined} show adds a page, and returns the element that gets the focus
+ */
+export function pager(total, pageSize, show) {
   let shown = 0;
-  const more = button('', () => next()[0]?.querySelector('a, button')?.focus());
+  const more = button('', () => next()?.querySelector('a, button')?.focus());
   const onPaper = el('small', {});
   const rest = el('div', { class: 'more', onexpand: () => next() }, more, onPaper);
   const next = () => {
-    const rows = all.slice(shown, shown + most).map(show);
-    place.append(...rows);
-    shown += most;
-    if (shown > most) rest.dataset.pages = shown / most; // redraw.js restores them
-    more.textContent = words.more(all.length - shown);
-    onPaper.textContent = words.notOnPaper(all.length - shown);
-    rest.hidden = shown >= all.length;
-    return rows;
+    const first = show(shown, shown + pageSize);
+    shown += pageSize;
+    if (shown > pageSize) rest.dataset.pages = shown / pageSize; // redraw.js restores them
+    more.textContent = words.more(total - shown);
+    onPaper.textContent = words.notOnPaper(total - shown);
+    rest.hidden = shown >= total;
+    return first;
   };
   next();
-  return between(place, rest);
+  return rest;
 }
 
-/** A list of entries; without any it says what that means. */
-export const list = (all, show, none, most = 12) => (all.length
-  ? some(all, most, (each) => el('li', {}, show(each)), el('ul', {}), (place, more) => [place, more])
-  : quiet(none));
+/** Appends the first page of rows to an element, and returns the button for the next one. */
+const appendRows = (place, items, row, pageSize) => pager(items.length, pageSize, (from, to) => {
+  const rows = items.slice(from, to).map(row);
+  place.append(...rows);
+  return rows[0];
+});
+
+/** The text in place of an empty list. A section that has nothing else takes one line. */
+export const emptyList = (text) => el('p', { class: 'quiet none' }, text);
+
+/** A list of entries; without any it says what that means. A long list has a filter, which `filter` configures. */
+export function list(all, show, none, most = 12, filter = {}) {
+  if (!all.length) return emptyList(none);
+  const row = (each) => el('li', {}, show(each));
+  return filterable(all, (items) => {
+    const place = el('ul', {});
+    return [place, appendRows(place, items, row, most)];
+  }, { textOf: (each) => rowText(row(each)), ...filter });
+}
 
 /** A date or an amount stays in one line. */
 const isShort = (cell) => typeof cell === 'string' && cell.length < 15;
 
 /** A table that turns into a list where the screen is narrow. The first cell names the row. */
 export function table(heads, all, cells, none, most = 15) {
-  if (!all.length) return quiet(none);
+  if (!all.length) return emptyList(none);
   const row = (each) => el('tr', {}, cells(each).map((cell, at) => (at
     ? el('td', { 'data-name': heads[at], ...(isShort(cell) && { class: 'short' }) }, cell)
     : el('th', { scope: 'row' }, cell))));
-  return some(all, most, row, el('tbody', {}), (body, more) => [
-    el('table', {}, el('thead', {}, el('tr', {}, heads.map((head) => el('th', { scope: 'col' }, head)))), body), more]);
+  return filterable(all, (items) => {
+    const body = el('tbody', {});
+    return [el('table', {}, el('thead', {}, el('tr', {}, heads.map((head) => el('th', { scope: 'col' }, head)))), body), appendRows(body, items, row, most)];
+  }, { textOf: (each) => rowText(row(each)) });
 }
 
 /** Asks something in front of the page; Escape closes it, and the focus goes back to where it was. */

@@ -3,6 +3,7 @@
 import { banner } from './chart/banner.js';
 import { LiveUpdater } from './editing/live.js';
 import { el } from './element.js';
+import { updateTrend } from './flowsheet/trend.js';
 import { scopeNotice } from './limited-record.js';
 import { paperPart } from './paper.js';
 import { button, failure, later, tabLink, whenLoaded } from './parts.js';
@@ -166,6 +167,7 @@ export class RecordFrame {
       this.#main.querySelector('h1')?.focus();
     } else {
       replaceKeepingState(this.#main, nodes);
+      updateTrend(view);
     }
     this.#bannerSize.disconnect();
     this.#main.querySelectorAll('.banner-core').forEach((core) => this.#bannerSize.observe(core));

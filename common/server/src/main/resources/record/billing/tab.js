@@ -16,7 +16,6 @@ import { words } from './words.js';
 
 /** @typedef {import('./accounts.js').Account} Account */
 /** @typedef {import('../view.js').View} View */
-/** @typedef {{text: string, isOpenOnly: boolean}} Filter */
 
 const PAGE_SIZE = 10;
 
@@ -24,38 +23,18 @@ const PAGE_SIZE = 10;
 const loadAccounts = async ({ server, record }) => withEntries(
   (await server.ask(`/v1/cards/${record.cards[0].card}/accounts`, { parse: parseDecimals })).accounts, record);
 
-/** @type {(account: Account, filter: Filter) => boolean} */
-const matches = (account, { text, isOpenOnly }) => (!isOpenOnly || hasBalance(account)) && (!text
-  || [account.date, formatDate(account.date), account.provider, ...account.claims.flatMap(({ number, payer }) => [number, payer])]
-    .some((value) => value.toLowerCase().includes(text.trim().toLowerCase())));
+/** @type {import('../filter/filter.js').FilterOptions<Account>} */
+const FILTER = {
+  label: words.findAccount,
+  textOf: (account) => [account.date, formatDate(account.date), account.provider, ...account.claims.flatMap(({ number, payer }) => [number, payer])].join('\n'),
+  choice: { label: words.openOnly, accepts: hasBalance },
+  minItems: 2,
+};
 
-/** @type {(filter: Filter, onChange: () => void) => HTMLElement} */
-function filterControls(filter, onChange) {
-  const text = el('input', { type: 'search', autocomplete: 'off', value: filter.text, 'data-key': 'account-text' });
-  const openOnly = el('input', { type: 'checkbox', checked: filter.isOpenOnly, 'data-key': 'account-open' });
-  const oninput = () => {
-    Object.assign(filter, { text: text.value, isOpenOnly: openOnly.checked });
-    onChange();
-  };
-  return el('div', { class: 'account-filter screen', oninput }, el('label', {}, words.findAccount, text), el('label', { class: 'choice' }, openOnly, ' ', words.openOnly));
-}
-
-/** @type {(accounts: Account[], requested: Account | undefined, view: View) => unknown[]} */
+/** @type {(accounts: Account[], requested: Account | undefined, view: View) => HTMLElement} */
 function accountList(accounts, requested, view) {
-  /** @type {Filter} */
-  const filter = view.memory.get('account-filter') ?? { text: '', isOpenOnly: false };
-  view.memory.set('account-filter', filter);
   const ordered = requested ? [requested, ...accounts.filter((account) => account !== requested)] : accounts;
-  const count = el('p', { class: 'quiet screen', role: 'status' });
-  const results = el('div', { class: 'accounts' });
-  const draw = () => {
-    const found = ordered.filter((account) => matches(account, filter));
-    count.textContent = words.accountCount(found.length, accounts.length);
-    const rows = list(found, (/** @type {Account} */ account) => accountView(account, view, account === requested), words.noMatch, PAGE_SIZE);
-    results.replaceChildren(...[rows].flat());
-  };
-  draw();
-  return [accounts.length > 1 && [filterControls(filter, draw), count], results];
+  return el('div', { class: 'accounts' }, list(ordered, (/** @type {Account} */ account) => accountView(account, view, account === requested), '', PAGE_SIZE, FILTER));
 }
 
 /**

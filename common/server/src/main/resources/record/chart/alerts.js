@@ -1,13 +1,14 @@
-// The part of the banner that nobody may overlook: allergies, flags, resuscitation status, pregnancy, implants and doubts about identity.
+// The part of the banner that nobody may overlook: critical results, flags, directives, pregnancy, implants, allergies and doubts about identity.
 
 import { currentEntries } from '../attribution.js';
 import { el } from '../element.js';
 import { name } from '../entry.js';
+import { tabLink } from '../parts.js';
 import { mayRead } from '../permissions.js';
 import { ALERT_TYPES, isAlert } from '../reading/alert.js';
 import { DEVICE_TYPES } from '../reading/device.js';
 import { distinct, join } from '../reading/json.js';
-import { formatResult, formatResultTime } from '../reading/observation.js';
+import { formatResult, formatResultTime, interpretResult } from '../reading/observation.js';
 import { currentPregnancyTest } from '../reading/pregnancy.js';
 import { summarize } from '../reading/reading.js';
 import { isEnteredInError } from '../reading/status.js';
@@ -73,17 +74,27 @@ function allergyStatus({ record }, hasAllergies) {
 export const currentAllergies = (view) => withPending(view, ['AllergyIntolerance'], (each) => view.record.read(each).group === 'current')
   .sort((one, other) => Number(view.record.read(other).severity === 'critical') - Number(view.record.read(one).severity === 'critical'));
 
-/** @param {View} view */
-function allergies(view) {
-  const { record } = view;
+/** @type {(shown: Entry[], view: View) => unknown} */
+function allergies(shown, view) {
   if (!mayRead(view.claims, 'AllergyIntolerance')) return null;
-  if (!record.reads('medical')) return el('p', { class: 'neutral' }, words.medicalClosed);
-  const shown = firstOfEach(currentAllergies(view), (each) => `${record.title(each)} ${summarize(record.read(each))}`);
+  if (!view.record.reads('medical')) return el('p', { class: 'neutral' }, words.medicalClosed);
   return [
     shown.length > 0 && el('div', { class: 'alarm allergies' }, el('h2', {}, words.allergies), el('ul', {}, shown.map((each) => warningItem(each, view)))),
     allergyStatus(view, shown.length > 0),
   ];
 }
+
+/**
+ * Returns the critical results that no later result displaces.
+ *
+ * @type {(view: View) => Entry[]}
+ */
+const criticalResults = ({ record }) => record.reconciled.series().filter(({ severity }) => severity === 'critical')
+  .flatMap(({ latest, concurrent }) => [latest, ...concurrent]).filter((each) => record.read(each).severity === 'critical');
+
+/** @type {(entry: Entry, view: View) => HTMLElement} */
+const criticalItem = (entry, view) => el('li', {}, name(entry, view), el('span', { class: 'reaction' },
+  `: ${join(', ', [formatResult(entry.resource), interpretResult(entry.resource, view.record.subject).text, formatResultTime(entry.resource)])}`));
 
 /**
  * Returns the values that differ from the newest of several Observations, each with the last time at which it was recorded.
@@ -118,25 +129,33 @@ function implants(view) {
   return all.filter((each) => !stated.has(each));
 }
 
+/** @type {WeakMap<View, Entry[]>} */
+const alertsByView = new WeakMap();
+
 /**
- * Returns the alerts of the banner and of the readable summary. The entries of one group state the same alert, newest first.
+ * Returns the flags, directives, pregnancies and implants that the banner shows.
  *
- * @type {(view: View) => Entry[][]}
+ * @type {(view: View) => Entry[]}
  */
-export function alertGroups(view) {
+export function alertEntries(view) {
+  const known = alertsByView.get(view);
+  if (known) return known;
   const { record } = view;
   // If linked cards contradict each other, "not pregnant" may be about another person.
   const evidence = record.isOnePerson ? [...record.of('Observation'), ...record.of('Condition')] : [];
   const isPregnancy = currentPregnancyTest(evidence.map((/** @type {Entry} */ each) => each.resource), record.now);
   const all = [...withPending(view, ALERT_TYPES, (each) => isAlert(each.resource, record.now) || isPregnancy(each.resource)), ...implants(view)];
-  return [...group(all, (/** @type {Entry} */ each) => join(' ', [record.title(each), each.type === 'Observation' && !each.awaiting ? '' : summarize(record.read(each))])).values()];
+  alertsByView.set(view, all);
+  return all;
 }
 
-/** @param {View} view */
-function flags(view) {
-  const shown = alertGroups(view);
-  return shown.length > 0 && el('div', { class: 'notice warning flags' }, el('h2', {}, labels.alerts), el('ul', {}, shown.map((entries) => alertItem(entries, view))));
-}
+/**
+ * Returns the alerts of the banner and of the readable summary. The entries of one group state the same alert, newest first.
+ *
+ * @type {(view: View) => Entry[][]}
+ */
+export const alertGroups = (view) => [...group(alertEntries(view), (/** @type {Entry} */ each) => join(' ',
+  [view.record.title(each), each.type === 'Observation' && !each.awaiting ? '' : summarize(view.record.read(each))])).values()];
 
 /**
  * The full warnings follow below the banner. This reminder stays visible while the user scrolls.
@@ -145,9 +164,46 @@ function flags(view) {
  */
 function identityReminder({ record }) {
   const has = (/** @type {string} */ code) => record.cardsWithFlag(code).length > 0;
-  const text = (has('link-contradictory') && labels.identityInDoubt) || ((has('possibly-same-person') || has('link-unconfirmed')) && labels.possibleDuplicate);
-  return text && el('p', { class: 'notice screen' }, el('strong', {}, text));
+  return (has('link-contradictory') && labels.identityInDoubt) || ((has('possibly-same-person') || has('link-unconfirmed')) && labels.possibleDuplicate);
 }
 
-/** @type {(view: View) => HTMLElement} */
-export const alertBar = (view) => el('div', { class: 'alert-bar' }, !view.record.isErased && [allergies(view), flags(view), identityReminder(view)]);
+/**
+ * Returns one line that counts the contents of the alert bar, and leads to it.
+ *
+ * @type {(counts: {critical: number, alerts: number}, allergens: Entry[], view: View) => HTMLElement | undefined}
+ */
+function digestOf({ critical, alerts }, allergens, view) {
+  const { record } = view;
+  const isUnknown = allergens.length === 0 && record.reads('medical') && mayRead(view.claims, 'AllergyIntolerance') && mayLackEntries(record, 'AllergyIntolerance');
+  /** @type {(tone: string, text: string, rest?: string) => HTMLElement} */
+  const chip = (tone, text, rest) => el('span', { 'data-tone': tone }, el('strong', {}, text), rest && el('span', {}, `: ${rest}`), ' ');
+  const chips = [
+    critical > 0 && chip('critical', labels.digest.critical(critical)),
+    alerts > 0 && chip('warn', labels.digest.alerts(alerts)),
+    allergens.length > 0 && chip('bad', labels.digest.allergies(allergens.length), allergens.map((each) => join(' ', [record.title(each), ...record.read(each).labels.map((text) => `(${text})`)])).join(', ')),
+    isUnknown && chip('warn', labels.digest.allergiesUnknown),
+    identityReminder(view) && chip('warn', labels.digest.identity),
+  ].filter(Boolean);
+  if (chips.length === 0) return undefined;
+  const link = tabLink(chips, record.reads('medical') ? 'summary' : 'billing');
+  link.className = 'alert-digest screen';
+  link.addEventListener('click', () => scrollTo(0, 0));
+  return link;
+}
+
+/**
+ * Returns the alert bar, and the digest that stands for it in the header of a phone.
+ *
+ * @type {(view: View) => {bar: HTMLElement, digest?: HTMLElement}}
+ */
+export function alertBar(view) {
+  if (view.record.isErased) return { bar: el('div', { class: 'alert-bar' }) };
+  const [critical, alerts, reminder] = [criticalResults(view), alertGroups(view), identityReminder(view)];
+  const allergens = firstOfEach(currentAllergies(view), (each) => `${view.record.title(each)} ${summarize(view.record.read(each))}`);
+  const bar = el('div', { class: 'alert-bar' },
+    critical.length > 0 && el('div', { class: 'alarm warning critical-results' }, el('h2', {}, labels.criticalResults), el('ul', {}, critical.map((each) => criticalItem(each, view)))),
+    alerts.length > 0 && el('div', { class: 'notice warning flags' }, el('h2', {}, labels.alerts), el('ul', {}, alerts.map((entries) => alertItem(entries, view)))),
+    allergies(allergens, view),
+    reminder && el('p', { class: 'notice screen identity-reminder' }, el('strong', {}, reminder)));
+  return { bar, digest: digestOf({ critical: critical.length, alerts: alerts.length }, allergens, view) };
+}

@@ -25,6 +25,12 @@ import { labels } from './words.js';
 /** The fixed part of the banner covers at most this share of the window. */
 const MAX_FIXED_SHARE = 1 / 3;
 
+/** The media query of the phone layout in the style sheets. */
+const PHONE = 'screen and (max-width: 46rem)';
+
+/** A longer name gets smaller type on a phone, and its full text is repeated in the details. */
+const MAX_SHORT_NAME = 18;
+
 const UUID = /^(urn:uuid:)?[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 /**
@@ -59,6 +65,7 @@ function contactDetails(view, entry) {
     .filter(Boolean).map((text) => (former ? labels.former(text) : text)));
   /** @type {[string, string[]][]} */
   const rows = [
+    [labels.fullName, [patientName(patient)].filter((text) => text.length > MAX_SHORT_NAME)],
     [words.phone, formatTelecom(many(patient.telecom).filter((each) => each.system !== 'email'), now)],
     [words.email, formatTelecom(many(patient.telecom).filter((each) => each.system === 'email'), now)],
     [words.address, formatAll(many(patient.address), formatAddress)],
@@ -87,16 +94,21 @@ function reachability({ record, consortium }, patient) {
 
 /**
  * Keeps the alerts in the fixed part of the banner if they fit. Otherwise they scroll with the page, and are never cut off.
+ * On a phone, the fixed part has only their digest.
  *
- * @type {(core: HTMLElement, alerts: HTMLElement, signal: AbortSignal) => void}
+ * @type {(core: HTMLElement, alerts: ReturnType<typeof alertBar>, signal: AbortSignal) => void}
  */
-function fixAlertsIfTheyFit(core, alerts, signal) {
+function placeAlerts(core, { bar, digest }, signal) {
   const place = () => {
-    const isFixed = core.contains(alerts);
-    const fits = core.offsetHeight + (isFixed ? 0 : alerts.offsetHeight) <= innerHeight * MAX_FIXED_SHARE;
-    if (isFixed && !fits) core.after(alerts);
-    else if (!isFixed && fits) core.append(alerts);
+    const isPhone = matchMedia(PHONE).matches;
+    const isFixed = core.contains(bar);
+    const fits = !isPhone && core.offsetHeight + (isFixed ? 0 : bar.offsetHeight) <= innerHeight * MAX_FIXED_SHARE;
+    if (isFixed && !fits) core.after(bar);
+    else if (!isFixed && fits) core.append(bar);
+    if (!isPhone) digest?.remove();
+    else if (digest && !core.contains(digest)) core.append(digest);
   };
+  place();
   requestAnimationFrame(place);
   addEventListener('resize', place, { signal });
 }
@@ -108,8 +120,11 @@ export function banner(view) {
   const patient = entry?.resource ?? {};
   const heading = record.isErased ? words.erased : patientName(patient) || (isLocked(record) ? words.lockedRecord : words.nameless);
   const alerts = alertBar(view);
-  const core = el('div', { class: 'banner-core' }, el('h1', { tabindex: '-1' }, heading), demographics(view, patient), verificationBadge(view), alerts);
-  fixAlertsIfTheyFit(core, alerts, view.signal);
-  return el('section', { class: 'person', 'aria-label': heading }, core,
-    emergencyNotices(view), privacyNotices(view), identityWarnings(view), importGapNotice(view), recordNotices(record), reachability(view, patient), entry && contactDetails(view, entry));
+  const core = el('div', { class: 'banner-core' },
+    el('h1', { tabindex: '-1', class: join(' ', [heading.length > MAX_SHORT_NAME && 'long', heading.length > 2 * MAX_SHORT_NAME && 'very-long']) }, heading), demographics(view, patient), verificationBadge(view), alerts.bar);
+  const person = el('section', { class: 'person', 'aria-label': heading }, core,
+    emergencyNotices(view), privacyNotices(view), identityWarnings(view), importGapNotice(view), recordNotices(record),
+    el('div', { class: 'about' }, reachability(view, patient), entry && contactDetails(view, entry)));
+  placeAlerts(core, alerts, view.signal);
+  return person;
 }

@@ -48,7 +48,7 @@ export const optionalPart = (view, title, entries, pageSize) => entries.length >
 /**
  * Returns a section with a control beside its heading.
  *
- * @type {(title: string, action: HTMLElement | null | false, ...content: unknown[]) => HTMLElement}
+ * @type {(title: string, action: unknown, ...content: unknown[]) => HTMLElement}
  */
 export const partWithAction = (title, action, ...content) => part(title, action && el('p', { class: 'part-action screen' }, action), ...content);
 
@@ -65,7 +65,7 @@ export function medicationsPart(view, showsPast = true) {
   const all = view.record.reconciled.lines('medications');
   const uncertain = inGroups(view, all, 'uncertain');
   return partWithAction(labels.currentMedications, addButton(view, 'medication'),
-    entryList(view, [...inGroups(view, all, 'current'), ...inGroups(view, all, 'absent')], labels.noMedications, MAX_CURRENT),
+    entryList(view, [...inGroups(view, all, 'current'), ...inGroups(view, all, 'absent')], all.length > 0 ? labels.noMedications : labels.noneRecorded, MAX_CURRENT),
     uncertain.length > 0 && [el('h3', { class: 'uncertain' }, labels.uncertainMedications), entryList(view, uncertain, '', MAX_CURRENT)],
     showsPast && folded(view, labels.pastMedications, inGroups(view, all, 'past')));
 }
@@ -81,7 +81,7 @@ export const medicationsTab = (view) => [
 /** @type {(view: View, name: 'allergies' | 'problems', texts: {title: string, empty: string, past: string}, action: HTMLElement | null) => HTMLElement} */
 function currentAndPast(view, name, { title, empty, past }, action) {
   const all = view.record.reconciled.lines(name);
-  return partWithAction(title, action, entryList(view, [...inGroups(view, all, 'current'), ...inGroups(view, all, 'absent')], empty, MAX_CURRENT),
+  return partWithAction(title, action, entryList(view, [...inGroups(view, all, 'current'), ...inGroups(view, all, 'absent')], all.length > 0 ? empty : labels.noneRecorded, MAX_CURRENT),
     folded(view, past, inGroups(view, all, 'past')));
 }
 

@@ -45,7 +45,7 @@ function rangeOf(results, patient) {
 /**
  * Returns one plot for each unit that has results at two or more times.
  *
- * @type {(series: import('./results.js').Series, patient: Json) => Plot[]}
+ * @type {(series: import('../reconcile/reconciler.js').Series, patient: Json) => Plot[]}
  */
 export function plotsOf({ entries, corrected }, patient) {
   const replaced = new Set(corrected);

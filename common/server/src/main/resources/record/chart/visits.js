@@ -2,7 +2,7 @@
 
 import { el } from '../element.js';
 import { name } from '../entry.js';
-import { list, part, quiet } from '../parts.js';
+import { emptyList, list, part } from '../parts.js';
 import { join } from '../reading/json.js';
 import { isDeceased } from '../reading/patient.js';
 import { clinicalDate, clinicalInstant, endOf, formatDate, startOf } from '../reading/time.js';
@@ -65,20 +65,20 @@ export function recentActivityPart(view) {
   const newEntry = (/** @type {Entry} */ entry) => [name(entry, view), el('small', {}, join(' · ', [typeName(entry.resource), formatDate(clinicalDate(entry.resource))]))];
   return part(labels.recentActivity,
     (last ?? next) && el('dl', {}, row(labels.lastVisit, last), row(labels.nextVisit, next)),
-    !last && quiet(emptyText(view, labels.noVisits)),
-    el('h3', {}, since ? labels.newSince(formatDate(since)) : labels.newest),
-    el('div', { class: 'compact' }, list(entries, newEntry, emptyText(view, labels.nothingNew), NEWS_PAGE_SIZE)));
+    // Without a visit, every entry would be new, and the list would repeat the summary.
+    last ? [el('h3', {}, since ? labels.newSince(formatDate(since)) : labels.newest),
+      el('div', { class: 'compact' }, list(entries, newEntry, emptyText(view, labels.nothingNew), NEWS_PAGE_SIZE))] : emptyList(emptyText(view, labels.noVisits)));
 }
 
 /** @param {View} view */
-export const upcomingVisitsPart = (view) => part(labels.upcomingVisits, entryList(view, upcoming(view.record), labels.noUpcomingVisits));
+export const upcomingVisitsPart = (view) => part(labels.upcomingVisits, entryList(view, upcoming(view.record), labels.noneRecorded));
 
 /** @param {View} view */
 export function visitsTab(view) {
   const types = ['Encounter', 'Appointment'];
   return [
     upcomingVisitsPart(view),
-    part(labels.pastVisits, entryList(view, visitsIn(view.record, types, 'past'), labels.noVisits)),
+    part(labels.pastVisits, entryList(view, visitsIn(view.record, types, 'past'), labels.noneRecorded)),
     optionalPart(view, labels.otherVisits, visitsIn(view.record, types, 'canceled', 'uncertain')),
   ];
 }

@@ -3,6 +3,7 @@
 import { el } from '../element.js';
 import { name } from '../entry.js';
 import { distinct } from '../reading/json.js';
+import { formatResult } from '../reading/observation.js';
 import { entryKey, warningsPlace } from './rows.js';
 import { failureBox, heading, isFinding, warningBox } from './warning.js';
 import { words } from './words.js';
@@ -20,7 +21,8 @@ function entryList(view, types, { byEntry }) {
   const isCritical = rows.some(({ findings }) => findings.some(({ level }) => level === 'critical'));
   return rows.length > 0 && el('div', { class: 'clinical-warning warning-overview', 'data-level': isCritical ? 'critical' : 'warning' },
     el('h2', {}, words.title),
-    el('ul', {}, rows.map(({ entry, findings }) => el('li', {}, name(entry, view), ` – ${distinct(findings.map(heading)).join('; ')}`))),
+    el('ul', {}, rows.map(({ entry, findings }) => el('li', {}, name(entry, view),
+      entry.type === 'Observation' && `: ${formatResult(entry.resource)}`, ` – ${distinct(findings.map(heading)).join('; ')}`))),
     view.isPatient && el('p', {}, words.forPatients));
 }
 

@@ -1,10 +1,12 @@
 // Loads the clinical warnings of a record, and adds them to the rows of the chart when they arrive.
 
+import { currentEntries } from '../attribution.js';
 import { el } from '../element.js';
 import { distinct } from '../reading/json.js';
 import { categoryOf } from '../reading/observation.js';
+import { terms } from '../reading/words.js';
 import { oncePerView } from '../view.js';
-import { TIMEOUT_MILLIS, warningBox } from './warning.js';
+import { isFinding, rowWarningBox, TIMEOUT_MILLIS } from './warning.js';
 
 /** @typedef {import('../view.js').Entry} Entry */
 /** @typedef {import('../view.js').View} View */
@@ -65,18 +67,49 @@ export function warningsOf(entry, { byEntry }) {
 }
 
 /**
- * Returns an element that is filled when the warnings arrive. After a redraw, it shows the previous warnings until then,
- * so that a warning does not disappear for a moment.
+ * Calls a function now and when the warnings arrive. After a redraw, the first call has the previous warnings, so that a
+ * warning does not disappear for a moment.
+ *
+ * @type {(view: View, show: (warnings: RecordWarnings) => void) => void}
+ */
+function followWarnings(view, show) {
+  show(view.memory.get(MEMORY_KEY) ?? NONE);
+  loadWarnings(view).then(show);
+}
+
+/**
+ * Calls a function with the findings about an entry, now and when the warnings arrive.
+ *
+ * @type {(entry: Entry, view: View, show: (findings: Warning[]) => void) => void}
+ */
+export const followFindings = (entry, view, show) => followWarnings(view,
+  (warnings) => show(warningsOf(entry, warnings).filter((each) => isFinding(each) && each.level !== 'info')));
+
+/**
+ * Removes the mark "not assessed" from the interpretation of a result. It would contradict a warning about that result.
+ *
+ * @type {(text: string) => string}
+ */
+export const withoutUnassessed = (text) => text.split('; ').filter((part) => ![terms.notAssessed, terms.restNotAssessed].includes(part)).join('; ');
+
+/**
+ * Returns an element that is filled when the warnings arrive.
  *
  * @type {(view: View, render: (warnings: RecordWarnings) => unknown[]) => HTMLElement}
  */
 export function warningsPlace(view, render) {
   const place = el('div', { class: 'clinical-warnings' });
-  const show = (/** @type {RecordWarnings} */ warnings) => place.replaceChildren(...render(warnings).flat().filter(Boolean));
-  show(view.memory.get(MEMORY_KEY) ?? NONE);
-  loadWarnings(view).then(show);
+  followWarnings(view, (warnings) => place.replaceChildren(...render(warnings).flat().filter(Boolean)));
   return place;
 }
+
+/**
+ * Returns whether a piece of evidence is the result that a row shows, or a copy of it. In a line of medications, the other
+ * entries are folded away, so they remain evidence.
+ *
+ * @type {(evidence: import('./warning.js').Evidence, entry: Entry) => boolean}
+ */
+const isShownBy = (evidence, entry) => (entry.type === 'Observation' ? currentEntries(entry) : [entry]).some((each) => entryKey(each) === entryKey(evidence));
 
 /**
  * Returns the warnings of a row, or false for a type of entry that has none.
@@ -84,4 +117,4 @@ export function warningsPlace(view, render) {
  * @type {(entry: Entry, view: View) => HTMLElement | false}
  */
 export const rowWarnings = (entry, view) => ['MedicationRequest', 'MedicationStatement', 'MedicationDispense', 'ServiceRequest', 'Observation'].includes(entry.type)
-  && warningsPlace(view, (warnings) => warningsOf(entry, warnings).map(warningBox));
+  && warningsPlace(view, (warnings) => warningsOf(entry, warnings).map((warning) => rowWarningBox(warning, (evidence) => isShownBy(evidence, entry))));

@@ -30,7 +30,7 @@ export const heading = ({ kind, reason, level }) => join(': ', [
 
 /** @type {(level: Warning['level'], title: string, ...content: unknown[]) => HTMLElement} */
 const box = (level, title, ...content) => el('div', { class: 'clinical-warning', 'data-level': level },
-  el('strong', {}, el('span', { 'aria-hidden': 'true' }, level === 'info' ? 'ⓘ ' : '⚠\uFE0E '), title), content);
+  el('strong', {}, el('span', { 'aria-hidden': 'true' }, level === 'info' ? 'ℹ\uFE0E ' : '⚠\uFE0E '), title), content);
 
 /** @type {(evidence: Evidence) => HTMLElement} */
 const evidenceLine = ({ title, details, source, date }) => el('p', { class: 'evidence' }, join(' · ', [title, details]),
@@ -43,6 +43,16 @@ const evidenceLine = ({ title, details, source, date }) => el('p', { class: 'evi
  */
 export const warningBox = (warning) => box(warning.level, heading(warning),
   el('p', { lang: 'en' }, warning.evidence.length > 0 ? warning.summary : warning.detail), warning.evidence.map(evidenceLine));
+
+/**
+ * Returns a warning for the row of an entry, without the evidence that the row itself shows.
+ *
+ * @type {(warning: Warning, isInRow: (evidence: Evidence) => boolean) => HTMLElement}
+ */
+export function rowWarningBox(warning, isInRow) {
+  const evidence = warning.evidence.filter((each) => !isInRow(each));
+  return warningBox({ ...warning, evidence, detail: warning.evidence.length > 0 ? warning.summary : warning.detail });
+}
 
 /** Returns the notice that the request for warnings failed. */
 export const failureBox = () => box('warning', words.headings[NOT_CHECKED], el('p', {}, words.unavailable));

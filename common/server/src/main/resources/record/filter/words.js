@@ -1,0 +1,19 @@
+// The texts of the filter above a long list, in English and German.
+
+import { language } from '../words.js';
+
+const en = {
+  filter: 'Filter this list',
+  result: (/** @type {number} */ found, /** @type {number} */ all) => `${found} of ${all} match, ${all - found} hidden`,
+  showAll: 'Show all',
+};
+
+/** @type {typeof en} */
+const de = {
+  filter: 'Liste filtern',
+  result: (found, all) => `${found} von ${all} passen, ${all - found} ausgeblendet`,
+  showAll: 'Alle anzeigen',
+};
+
+export const languages = { en, de };
+export const words = language === 'de' ? de : en;
