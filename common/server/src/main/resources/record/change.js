@@ -221,9 +221,10 @@ export function mistaken(resource) {
   return { ...rest, verificationStatus: { coding: [{ system: `http://terminology.hl7.org/CodeSystem/${system}`, code: 'entered-in-error' }] } };
 }
 
-/** A button that marks an entry as entered in error, after a question. A person cannot be. */
+/** A button that marks an entry as entered in error, after a question. A person cannot be. A result and a current allergy have a form of their own. */
 export function correctMistake(entry, view) {
-  if (entry.type === 'Patient' || !(entry.resource.status || CERTAINTY[entry.type])) return null;
+  const hasOwnForm = entry.type === 'Observation' || (entry.type === 'AllergyIntolerance' && view.record.read(entry).group === 'current');
+  if (entry.type === 'Patient' || hasOwnForm || !(entry.resource.status || CERTAINTY[entry.type])) return null;
   return button(words.mistake, () => changeDialog(view, {
     title: words.mistake,
     fields: el('p', {}, words.mistakeAsk(view.record.title(entry))),

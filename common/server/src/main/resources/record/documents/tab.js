@@ -94,15 +94,22 @@ function open(row, view) {
   const content = el('div', {});
   const box = dialog([record.title(row.entry), record.read(row.entry).labels.map(label), replacedLabel(row)],
     el('div', { class: 'document-head' }, quiet(join(' · ', [record.patient && record.title(record.patient), facts(row, view)])),
-      button(pageWords.close, () => box.close())),
+      el('p', { class: 'buttons' }, entryActions(row.entry, view), button(pageWords.close, () => box.close()))),
     row.isSuperseded && el('p', { class: 'notice' }, words.superseded),
     content);
   appendViewer(row.entry, view, content);
 }
 
+/**
+ * A file is usually older than its upload. Every document can be dated in the viewer, so the other rows need no button.
+ *
+ * @type {(entry: Entry) => boolean}
+ */
+const lacksDate = ({ resource }) => attachmentsOf(resource).slice(0, 1).some(({ creation, contentType }) => !creation && !/^text\/plain/i.test(contentType));
+
 /** @type {(row: Row, view: View) => HTMLElement} */
 const item = (row, view) => el('div', { class: 'document-row' },
-  el('div', {}, name(row.entry, view), replacedLabel(row), el('span', { class: 'entry-actions' }, entryActions(row.entry, view)),
+  el('div', {}, name(row.entry, view), replacedLabel(row), lacksDate(row.entry) && el('span', { class: 'entry-actions' }, entryActions(row.entry, view)),
     el('div', {}, facts(row, view)), !row.isSuperseded && preview(row.entry), source(row.entry, view)),
   button(words.open, () => open(row, view), { 'aria-label': `${words.open}: ${view.record.title(row.entry)}`, 'data-key': `open ${row.entry.id}` }));
 

@@ -4,6 +4,7 @@ import { el } from '../element.js';
 import { quiet } from '../parts.js';
 import { formatConcept, formatUnit } from '../reading/datatypes.js';
 import { formatDosage, formatDosages, formatTiming } from '../reading/dosage.js';
+import { STRENGTH } from '../reading/fact-identity.js';
 import { distinct, many } from '../reading/json.js';
 import { termField } from '../terms/field.js';
 import { checkDosage } from './add-forms.js';
@@ -33,13 +34,24 @@ function dosageFields(instruction, initial) {
   const kept = formatDosage(keptElements(instruction));
   const date = (/** @type {'start' | 'end'} */ name) => input(name, { type: 'date', min: today(), max: '9999-12-31', value: initial[name] });
   return [
-    row(decimal('dose', { required: true, value: initial.dose, autofocus: true }), list('unit', DOSE_UNITS, () => formatUnit(plainDose(instruction)))),
+    row(decimal('dose', { required: true, value: initial.dose }), list('unit', DOSE_UNITS, () => formatUnit(plainDose(instruction)))),
     row(list('frequency', FREQUENCIES, () => formatTiming(schedule(instruction))), list('route', ROUTES, () => formatConcept(instruction.route))),
     checkbox('asNeeded', { checked: Boolean(initial.asNeeded) }),
     kept && quiet(words.notices.kept(kept)),
     row(select('source', ['ordered', 'reported'], { value: initial.source }), date('end')),
     initial.start && date('start'),
   ];
+}
+
+/**
+ * A strength in the name may not fit the new dose, so the field is open then.
+ *
+ * @type {(field: HTMLElement, name: string) => HTMLElement}
+ */
+function productField(field, name) {
+  const box = el('details', { open: name.toLowerCase().match(STRENGTH) !== null }, el('summary', {}, words.otherProduct), field);
+  box.addEventListener('invalid', () => box.setAttribute('open', ''), true);
+  return box;
 }
 
 /**
@@ -85,8 +97,8 @@ export function doseForm(entry, view) {
       leavesConflict(view.record, 'medications', doseChange(entry, view, { ...initial, ...SAMPLE_DOSE }, contextOf(view))) && notice(words.notices.conflict),
       lost.length > 0 && el('div', { class: 'notice' }, el('p', {}, words.notices.flattened), lost.map((text) => el('p', {}, el('strong', {}, text))),
         checkbox('replaceDosage', { required: true })),
-      term.element,
       dosageFields(onlyDosage(base.resource), initial),
+      productField(term.element, view.record.title(base)),
       textFields(initial),
       input('reason'),
       quiet(words.notices.doseChange, base.resource.dispenseRequest && ` ${words.notices.dispenseRequest}`),

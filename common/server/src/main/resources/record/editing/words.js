@@ -13,6 +13,7 @@ const en = {
     note: 'Add note', file: 'Upload file',
   },
   change: 'Change',
+  otherProduct: 'Another product or strength',
   actions: {
     confirm: 'Confirm', end: 'End', dose: 'Change dose', stop: 'Stop', resolve: 'Resolve', correct: 'Correct', withdraw: 'Entered in error', date: 'Set date',
   },
@@ -28,7 +29,7 @@ const en = {
     mistaken: ['Entered in error', 'It was recorded by mistake, for example for another patient.'],
   },
   notices: {
-    allEntries: (/** @type {number} */ count) => `This applies to all ${count} entries of the line.`,
+    allEntries: (/** @type {number} */ count) => `This changes ${count} entries.`,
     severalChanges: (/** @type {number} */ count) => `The entries are on linked records or differ in confidentiality, so they are saved in ${count} steps. If a step fails, the earlier steps stay saved.`,
     locked: (/** @type {string} */ sources) => `You cannot change the entry of ${sources}, because it is restricted, has a pending change, or is on a record that you cannot change. It stays as it is.`,
     conflict: 'Another entry will still disagree. The line stays on the chart as a conflict, which you can settle after saving.',
@@ -130,6 +131,7 @@ const de = {
     result: 'Befund hinzufügen', note: 'Notiz hinzufügen', file: 'Datei hochladen',
   },
   change: 'Ändern',
+  otherProduct: 'Anderes Präparat oder andere Wirkstärke',
   actions: {
     confirm: 'Bestätigen', end: 'Beenden', dose: 'Dosis ändern', stop: 'Absetzen', resolve: 'Abschließen', correct: 'Korrigieren', withdraw: 'Fehleingabe', date: 'Datieren',
   },
@@ -145,7 +147,7 @@ const de = {
     mistaken: ['Fehleingabe', 'Sie wurde irrtümlich erfasst, etwa für eine andere Person.'],
   },
   notices: {
-    allEntries: (count) => `Dies gilt für alle ${count} Einträge der Zeile.`,
+    allEntries: (count) => `Dies ändert ${count} Einträge.`,
     severalChanges: (count) => `Die Einträge stehen in verknüpften Akten oder sind unterschiedlich vertraulich und werden daher in ${count} Schritten gespeichert. Scheitert ein Schritt, bleiben die vorigen gespeichert.`,
     locked: (sources) => `Den Eintrag von ${sources} können Sie nicht ändern: Er ist vertraulich, hat eine offene Änderung oder steht in einer Akte, die Sie nicht ändern können. Er bleibt bestehen.`,
     conflict: 'Ein anderer Eintrag widerspricht weiterhin. Die Zeile bleibt als Konflikt in der Akte, den Sie nach dem Speichern klären können.',

@@ -125,7 +125,7 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
         JsonObject expected = order().put("status", "stopped");
         openTab("medications");
 
-        click("Stop: Warfarin");
+        openStopForm();
         submit();
 
         assertThat(cardText()).contains("\"resource\":" + expected.encode());
@@ -147,7 +147,7 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
     void staleChangeKeepsItsInput() throws Exception {
         String version = commit(HOST, card, order());
         openTab("medications");
-        click("Stop: Warfarin");
+        openStopForm();
         field("reason").fill("Bleeding");
         committed(HOST, correct(HOST, card, order().put("status", "on-hold"), version));
 
@@ -209,7 +209,7 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
 
         commit(CLINIC, card, order());
 
-        assertThat(button("Stop: Warfarin")).isVisible();
+        assertThat(button("Change: Warfarin")).isVisible();
         assertThat(page.locator(".live-notice")).isEmpty();
     }
 
@@ -336,6 +336,11 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
         assertThat(lines).hasCount(2);
         assertThat(lines.first()).containsText("separated by a clinician");
         assertThat(cardText()).doesNotContain("reference-unresolved", "reference-form-unknown");
+    }
+
+    private void openStopForm() {
+        click("Change: Warfarin");
+        page.getByRole(AriaRole.MENUITEM).getByText("Stop").click();
     }
 
     private void write(String author, JsonObject resource) {

@@ -316,8 +316,11 @@ class RecordPageIT extends MemberApiTestBase {
         find(family);
         page.locator(".allergies").getByText("Penicillin").click();
         checkAccessibility();
-        page.getByText("Entered in error").click();
-        page.getByText("Yes, mark it").click();
+        page.getByRole(AriaRole.DIALOG).getByLabel("Change: Penicillin").click();
+        page.getByRole(AriaRole.MENUITEM).getByText("End").click();
+        page.getByLabel("Entered in error").check();
+        page.locator("[name=reason]").fill("Wrong patient");
+        page.locator("dialog [type=submit]").click();
         assertThat(page.getByRole(AriaRole.DIALOG).last()).containsText(COUNTERSIGNED);
 
         page.getByText("Close").last().click();
