@@ -82,6 +82,8 @@ export class WarningReview {
       const reading = this.#view.record.read({ card, resource: parseWithPrecision(JSON.stringify(resource)) });
       const warnings = (this.#warnings[index] ?? []).filter(({ detail }) => !shown.has(detail));
       warnings.forEach(({ detail }) => shown.add(detail));
+      // A dose change also writes the stopped entries and a decision, which are not what the user has entered.
+      if (warnings.length === 0 && index > 0 && (reading.group === 'past' || resource.resourceType === 'DetectedIssue')) return false;
       return [el('p', {}, el('strong', {}, reading.title), ' ', summarize(reading)), warnings.map(warningBox)];
     });
   }

@@ -94,7 +94,7 @@ function open(row, view) {
   const content = el('div', {});
   const box = dialog([record.title(row.entry), record.read(row.entry).labels.map(label), replacedLabel(row)],
     el('div', { class: 'document-head' }, quiet(join(' · ', [record.patient && record.title(record.patient), facts(row, view)])),
-      el('p', { class: 'buttons' }, entryActions(row.entry, view), button(pageWords.close, () => box.close()))),
+      el('p', { class: 'buttons' }, entryActions(row.entry, view), button(pageWords.close, () => box.close(), { autofocus: true }))),
     row.isSuperseded && el('p', { class: 'notice' }, words.superseded),
     content);
   appendViewer(row.entry, view, content);

@@ -64,7 +64,8 @@ export function separateButton(entry, view) {
  */
 export function entryActions(entry, view) {
   const { line } = entry;
-  const named = (/** @type {string} */ label) => ({ 'aria-label': `${label}: ${view.record.title(entry)}` });
+  // The key returns the focus to this row after a redraw has changed the order of the rows.
+  const named = (/** @type {string} */ label) => ({ 'aria-label': `${label}: ${view.record.title(entry)}`, 'data-key': `task ${view.record.title(entry)}` });
   if (line && line.conflicts.length > 0) {
     const target = writeTarget(view);
     return target ? [formButton(terms.settle, view, ({ DECISION_FORMS }) => DECISION_FORMS.settle(line, view, target), named(terms.settle))] : [];

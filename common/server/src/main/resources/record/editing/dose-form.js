@@ -38,8 +38,8 @@ function dosageFields(instruction, initial) {
     row(list('frequency', FREQUENCIES, () => formatTiming(schedule(instruction))), list('route', ROUTES, () => formatConcept(instruction.route))),
     checkbox('asNeeded', { checked: Boolean(initial.asNeeded) }),
     kept && quiet(words.notices.kept(kept)),
-    row(select('source', ['ordered', 'reported'], { value: initial.source }), date('end')),
-    initial.start && date('start'),
+    initial.start ? row(date('start'), date('end')) : date('end'),
+    select('source', ['ordered', 'reported'], { value: initial.source }),
   ];
 }
 

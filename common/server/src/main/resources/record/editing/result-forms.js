@@ -12,7 +12,7 @@ import { termField } from '../terms/field.js';
 import { addForm } from './add-forms.js';
 import { input, row, select, textArea } from './fields.js';
 import { notice, scopeSummary } from './notices.js';
-import { localDateTime, today } from './resources.js';
+import { today } from './resources.js';
 import { checkRange, checkValue, collectionTime, corrected, FLAGS, hasPlainRange, isChanged, partsOf, result, resultValues } from './results.js';
 import { scopeOf } from './tasks.js';
 import { newVersions, withdrawn } from './versions.js';
@@ -60,7 +60,7 @@ export function resultForm(view, patient) {
   return addForm('result', patient, (typed, context) => result(typed, context, { code: term.concept(), unit: term.unit() }), {
     fields: [
       term.element, values, quiet(words.notices.resultValue), rangeRow({}), row(flagField({}, ''), select('status', ['final', 'preliminary'])),
-      timeRow({ day: today(), time: localDateTime(new Date()).slice(11, 16) }, true), textArea('comment'),
+      timeRow({ day: today(), time: '' }, true), textArea('comment'),
     ],
     check: (typed) => ({ ...checkValue(typed, ''), ...checkRange(typed), ...checkTime(typed) }),
     hasWarnings: true,

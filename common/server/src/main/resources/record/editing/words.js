@@ -66,7 +66,7 @@ const en = {
     evidence: 'How was it confirmed? (optional)', outcome: 'Why does it end?', requiredReason: 'Reason',
     highRisk: 'I have reviewed this high-risk allergy, and want to end it.',
     replaceDosage: 'Replace all of it with the dosage below.', textsFit: 'The texts above fit the new dose.',
-    test: 'Test', value: 'Value', low: 'Reference range from', high: 'Reference range to', flag: 'Interpretation', status: 'Status',
+    test: 'Test', value: 'Value', low: 'Range from', high: 'Range to', flag: 'Interpretation', status: 'Status',
     day: 'Collection date', time: 'Time, if known',
   },
   options: {
@@ -131,7 +131,7 @@ const de = {
     result: 'Befund hinzufügen', note: 'Notiz hinzufügen', file: 'Datei hochladen',
   },
   change: 'Ändern',
-  otherProduct: 'Anderes Präparat oder andere Wirkstärke',
+  otherProduct: 'Präparat oder Wirkstärke ändern',
   actions: {
     confirm: 'Bestätigen', end: 'Beenden', dose: 'Dosis ändern', stop: 'Absetzen', resolve: 'Abschließen', correct: 'Korrigieren', withdraw: 'Fehleingabe', date: 'Datieren',
   },
@@ -184,7 +184,7 @@ const de = {
     evidence: 'Wie wurde sie bestätigt? (optional)', outcome: 'Warum endet sie?', requiredReason: 'Grund',
     highRisk: 'Ich habe diese Allergie mit hohem Risiko geprüft und möchte sie beenden.',
     replaceDosage: 'Vollständig durch die Dosierung unten ersetzen.', textsFit: 'Die Texte oben passen zur neuen Dosis.',
-    test: 'Untersuchung', value: 'Wert', low: 'Referenzbereich von', high: 'Referenzbereich bis', flag: 'Bewertung', status: 'Status',
+    test: 'Untersuchung', value: 'Wert', low: 'Referenz von', high: 'Referenz bis', flag: 'Bewertung', status: 'Status',
     day: 'Entnahmedatum', time: 'Uhrzeit, falls bekannt',
   },
   options: {
