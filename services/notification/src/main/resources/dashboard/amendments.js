@@ -6,24 +6,24 @@ const time = (text) => fullTime(Date.parse(text));
 const line = (words) => el('span', { class: 'heard' }, words);
 
 function inForce({ version, versionSince, lanes, lanesEntered }) {
-  if (version === 1) return el('li', {}, el('strong', {}, 'Version 1'), line('as founded'));
+  if (version === 1) return el('li', {}, el('strong', {}, 'Version 1'), line('founding version'));
   const behind = [...Array(lanes).keys()].filter((lane) => !lanesEntered.includes(lane));
-  return el('li', {}, el('strong', {}, `Version ${version}`), line(`in force since ${time(versionSince)}`),
-    line(behind.length ? `${lanesEntered.length} of ${lanes} lanes have entered it; not yet: ${behind.join(', ')}` : 'all lanes have entered it'));
+  return el('li', {}, el('strong', {}, `Version ${version}`), line(`in effect since ${time(versionSince)}`),
+    line(behind.length ? `${lanesEntered.length} of ${lanes} lanes use this version; waiting for: ${behind.join(', ')}` : 'all lanes use this version'));
 }
 
 function pending(amendment, consortium) {
   const names = (label, ids) => (ids.length ? [line(`${label}: ${ids.map((id) => consortium.name(id)).join(', ')}`)] : []);
-  const state = amendment.counts ? 'agreed, waits for the ledger' : 'waits for signatures';
+  const state = amendment.counts ? 'is agreed, and is waiting for the ledger' : 'is waiting for signatures';
   return el('li', {}, el('strong', {}, `Version ${amendment.version} ${state}`),
     el('code', { class: 'quiet', title: amendment.fingerprint }, short(amendment.fingerprint)),
-    ...names('joins', amendment.joining.map((each) => each.id)), ...names('leaves', amendment.leaving.map((each) => each.id)),
-    ...names('signed', amendment.signed), ...names('must still sign', amendment.required),
-    ...names('not signed', amendment.missing.filter((id) => !amendment.required.includes(id))));
+    ...names('joining', amendment.joining.map((each) => each.id)), ...names('leaving', amendment.leaving.map((each) => each.id)),
+    ...names('signed by', amendment.signed), ...names('must still sign', amendment.required),
+    ...names('not signed by', amendment.missing.filter((id) => !amendment.required.includes(id))));
 }
 
 const former = (member) => el('li', {}, el('strong', {}, member.name), el('span', { class: 'quiet' }, member.roles.join(', ')),
-  line(`left with version ${member.leftVersion}, ${time(member.leftAt)}`));
+  line(`left in version ${member.leftVersion}, ${time(member.leftAt)}`));
 
 /** Headings and lists. */
 export function amendments(consortium) {

@@ -18,8 +18,8 @@ const STATES = {
   behind: 'catching up…',
   live: 'live',
   waiting: 'disconnected',
-  unauthenticated: 'token not valid',
-  withdrawn: 'access withdrawn',
+  unauthenticated: 'invalid token',
+  withdrawn: 'access revoked',
 };
 
 /** How often the page asks who the members are, and when each was last heard. */
@@ -45,8 +45,8 @@ class Page {
     });
     this.stream = new Stream(server, {
       state: (name, details) => this.state(name, details),
-      refused: (problem) => notice(`The stream refused: ${problem.title}. ${problem.detail}`),
-      gap: () => notice('Part of the stream is no longer in the log. What is shown is not complete; the cards themselves are.'),
+      refused: (problem) => notice(`The subscription was rejected: ${problem.title}. ${problem.detail}`),
+      gap: () => notice('Some events are no longer in the event log, so this list is incomplete. The patient records are not affected.'),
     });
     this.stream.subscribe('flow', {}, 'recent', (event) => this.take(event), () => this.state('live', {}));
     this.search = new Search({ server, records, stream: this.stream, consortium, changed: () => this.touch() });
@@ -200,7 +200,7 @@ class Page {
     setText(byId('latency'), duration(this.changes.median()));
     if (this.connection.name === 'waiting') {
       const seconds = Math.max(0, Math.ceil((this.connection.until - Date.now()) / 1000));
-      notice(`${this.connection.why} Trying again in ${seconds} s; the stream then goes on after notification ${number(this.stream.sequence('flow'))}, nothing is skipped.`);
+      notice(`${this.connection.why} Retrying in ${seconds} s. The stream will resume after notification ${number(this.stream.sequence('flow'))}, so no events are skipped.`);
     }
   }
 
@@ -215,11 +215,11 @@ class Page {
   }
 
   emptyWords() {
-    if (this.search.changes) return [this.search.words, this.search.changes.list.length ? 'Take away a filter to see more.' : ''];
-    if (this.changes.list.length) return ['No change matches', 'Take away a filter to see more.'];
-    if (this.connection.name === 'live') return ['Connected, and all is quiet', 'As soon as an organization proposes a change that yours may hear of, it appears here.'];
-    if (this.connection.name === 'waiting') return ['Not connected', 'The page tries again by itself.'];
-    return ['Connecting', 'One moment.'];
+    if (this.search.changes) return [this.search.words, this.search.changes.list.length ? 'Remove a filter to see more changes.' : ''];
+    if (this.changes.list.length) return ['No matching changes', 'Remove a filter to see more changes.'];
+    if (this.connection.name === 'live') return ['Connected, no changes yet', 'New changes that your organization may see appear here.'];
+    if (this.connection.name === 'waiting') return ['Not connected', 'The page reconnects automatically.'];
+    return ['Connecting', 'Please wait.'];
   }
 }
 
@@ -243,7 +243,7 @@ function askForToken(why, access) {
 let page = null;
 let access = null;
 
-const signInAgain = () => askForToken('Your sign-in has expired. Changes shown here stay; nothing new comes until you sign in again.', access);
+const signInAgain = () => askForToken('Your session has expired. Sign in again to receive new changes.', access);
 
 /** The service of the reader's own organization, where numbers are known. */
 function records(services, caller) {
@@ -262,11 +262,11 @@ async function begin() {
   } catch (failure) {
     if (failure instanceof NotAuthenticated) {
       access.discardToken();
-      askForToken('Your sign-in is not valid, or no longer.', access);
+      askForToken('Your session is invalid or has expired.', access);
     } else {
       byId('state').dataset.state = 'waiting';
       setText(byId('state-text'), STATES.waiting);
-      notice('The service does not answer. Trying again in 3 s.');
+      notice('The service is not responding. Retrying in 3 s.');
       setTimeout(begin, 3000);
     }
   }
@@ -276,11 +276,11 @@ async function begin() {
 async function signedIn() {
   try {
     if (await access.begin()) return true;
-    if (access.signedOut) askForToken(access.signedOut === 'idle' ? 'You were signed out because the page was not used for a while.' : 'You are signed out.', access);
+    if (access.signedOut) askForToken(access.signedOut === 'idle' ? 'You were signed out because of inactivity.' : 'You are signed out.', access);
     else if (access.provider) await access.signIn();
     else askForToken('', access);
   } catch (refused) {
-    askForToken(`You could not be signed in: ${refused.message}`, access);
+    askForToken(`Sign-in failed: ${refused.message}`, access);
   }
   return false;
 }

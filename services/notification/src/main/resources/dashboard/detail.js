@@ -22,8 +22,8 @@ export class Detail {
     this.actions = actions;
     this.beside = beside;
     this.frame = byId('detail');
-    this.life = el('section', { 'aria-label': 'Life of the change' });
-    this.history = el('section', { 'aria-label': 'History of the card' });
+    this.life = el('section', { 'aria-label': 'Change timeline' });
+    this.history = el('section', { 'aria-label': 'Card history' });
     this.idle();
   }
 
@@ -31,9 +31,9 @@ export class Detail {
     this.change = null;
     this.frame.dataset.open = 'false';
     this.frame.replaceChildren(el('button', { class: 'plain close hide', type: 'button', 'aria-label': 'Close', onclick: () => this.actions.close() }, '✕'), this.beside, el('div', { class: 'hint' },
-      el('p', { class: 'hint-title' }, 'Pick a change'),
-      el('p', {}, 'to see who signed it, on which basis, why it was refused, and in which transaction it is on the ledger. With the keyboard: Tab to the list, then ↑ and ↓.'),
-      el('p', { class: 'quiet' }, 'Content never comes here. This page shows codes, ids and signatures only.')));
+      el('p', { class: 'hint-title' }, 'Select a change'),
+      el('p', {}, 'The details show its countersignatures, the reasons for any refusal, and its ledger transaction. With the keyboard, press Tab to reach the list, and then ↑ or ↓.'),
+      el('p', { class: 'quiet' }, 'This page shows only codes, IDs and signatures. It never receives the contents of a record.')));
   }
 
   show(change) {
@@ -79,8 +79,8 @@ export class Detail {
     const took = Number.isFinite(change.latency) ? ` in ${duration(change.latency)}` : '';
     return {
       submitted: 'Awaiting countersignatures',
-      decided: 'Decided, waiting for seals',
-      sealed: 'Sealed, on its way to the ledger',
+      decided: 'Countersigned, awaiting seals',
+      sealed: 'Sealed, awaiting the ledger',
       committed: `Committed${took}`,
       rejected: `Rejected${took}`,
       expired: 'Expired',
@@ -98,8 +98,8 @@ export class Detail {
     if (submitted) {
       const { policy, deadline, touches, replaces, opens } = submitted.data;
       rows.push(['Policy', el('span', { class: 'mono wrap' }, policy)]);
-      if (touches !== undefined) rows.push(['Touches', `${touches} ${touches === 1 ? 'thing' : 'things'}, ${replaces} of them replaced${opens === 'nothing' ? '' : `; opens the ${opens}`}`]);
-      rows.push(['Answers until', fullTime(Date.parse(deadline))]);
+      if (touches !== undefined) rows.push(['Modifies', `${touches} ${touches === 1 ? 'item' : 'items'} (${replaces} replaced)${opens === 'nothing' ? '' : `; opens the ${opens}`}`]);
+      rows.push(['Deadline', fullTime(Date.parse(deadline))]);
     }
     return el('dl', { class: 'facts' }, ...rows.map(([term, value]) => el('div', {}, el('dt', {}, term), el('dd', {}, value))));
   }
@@ -114,7 +114,7 @@ export class Detail {
     if (told) items.push(told);
     if (awaited.length) {
       items.push(el('li', { class: 'step', 'data-kind': 'awaited' },
-        el('p', { class: 'step-title' }, 'Awaited'),
+        el('p', { class: 'step-title' }, 'Waiting for'),
         el('p', { class: 'chips' }, ...awaited.map((id) => chip(this.consortium.name(id))))));
     }
     return el('ol', { class: 'story' }, ...items);
@@ -136,7 +136,7 @@ export class Detail {
   told(latest) {
     const told = this.change.told?.get(latest?.id) ?? [];
     return told.length > 0 && el('li', { class: 'step', 'data-kind': 'told' },
-      el('p', { class: 'step-title' }, 'Told'),
+      el('p', { class: 'step-title' }, 'Subscribers notified'),
       told.map(({ organization, at }) => el('p', { class: 'quiet' }, `${this.consortium.name(organization)}, ${timeOfDay(Date.parse(at))}`)));
   }
 
@@ -146,18 +146,18 @@ export class Detail {
       submitted: `${this.consortium.name(data.author)} submitted`,
       approved: `${name} countersigned`,
       refused: `${name} refused`,
-      decided: 'The quorum is complete',
-      sealed: 'The batch has enough seals',
-      committed: 'On the ledger',
-      rejected: 'Rejected for good',
-      expired: 'The deadline passed',
+      decided: 'Quorum reached',
+      sealed: 'Batch sealed',
+      committed: 'Committed to the ledger',
+      rejected: 'Rejected',
+      expired: 'Deadline passed',
     }[kind];
   }
 
   stepBody({ kind, data }) {
     const names = (ids) => ids.map((id) => this.consortium.name(id)).join(', ');
     switch (kind) {
-      case 'submitted': return [el('p', { class: 'quiet' }, `The policy names ${names(data.awaiting) || 'nobody'}.`)];
+      case 'submitted': return [el('p', { class: 'quiet' }, `Organizations asked to countersign: ${names(data.awaiting) || 'none'}.`)];
       case 'approved': return [el('p', { class: 'quiet' }, CHECKS[data.basis]), ...this.findings(data.remarks, 'remark')];
       case 'refused': return this.findings(data.reasons, 'reason');
       case 'decided': return [el('p', { class: 'quiet' }, `Countersigned by ${names(data.approving)}. This proves who recorded what. It is not a clinical review.`)];
@@ -165,9 +165,9 @@ export class Detail {
       case 'committed': return [
         el('p', { class: 'quiet' }, `Block ${number(data.height)}, batch ${number(data.batch)} of lane ${data.lane}, transaction`),
         el('code', { class: 'wrap' }, data.transaction)];
-      case 'rejected': return data.evidence.refusing?.includes(this.change.author) ? [el('p', { class: 'quiet' }, 'Its author withdrew it.')]
+      case 'rejected': return data.evidence.refusing?.includes(this.change.author) ? [el('p', { class: 'quiet' }, 'The author withdrew the change.')]
         : [el('ul', { class: 'findings', 'data-kind': 'reason' }, el('li', {}, el('code', {}, data.code), ' ', data.sentence ?? this.consortium.sentence(data.code), this.evidence(data.evidence, names)))];
-      default: return [el('p', { class: 'quiet' }, `Until ${fullTime(Date.parse(data.deadline))} the quorum was not complete.`)];
+      default: return [el('p', { class: 'quiet' }, `The quorum was not reached by ${fullTime(Date.parse(data.deadline))}.`)];
     }
   }
 
@@ -190,9 +190,9 @@ export class Detail {
     const committed = list.filter((change) => change.stage === 'committed').length;
     return [
       el('h3', {}, `Card ${short(this.change.card)}`),
-      el('p', { class: 'quiet' }, `${number(list.length)} ${list.length === 1 ? 'change' : 'changes'} since the stream began, ${number(committed)} committed. Newest first.`),
+      el('p', { class: 'quiet' }, `${number(list.length)} ${list.length === 1 ? 'change' : 'changes'} received, ${number(committed)} committed. Newest first.`),
       el('ol', { class: 'versions' }, ...newest.map((change) => this.versionOf(change))),
-      list.length > MOST_VERSIONS ? el('p', { class: 'quiet' }, `${number(list.length - MOST_VERSIONS)} older ones are not shown.`) : '',
+      list.length > MOST_VERSIONS ? el('p', { class: 'quiet' }, `${number(list.length - MOST_VERSIONS)} older changes are not shown.`) : '',
     ];
   }
 

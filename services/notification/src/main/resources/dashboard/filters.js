@@ -3,11 +3,11 @@
 import { byId, el } from './elements.js';
 
 const STATES = [
-  ['', 'every state', () => true],
-  ['open', 'in flight', (change) => !change.ended],
+  ['', 'all states', () => true],
+  ['open', 'in progress', (change) => !change.ended],
   ['committed', 'committed', (change) => change.stage === 'committed'],
   ['lost', 'rejected or expired', (change) => change.lost],
-  ['refused', 'refused by somebody', (change) => change.refusals.length > 0],
+  ['refused', 'with a refusal', (change) => change.refusals.length > 0],
 ];
 
 export class Filters {
@@ -23,7 +23,7 @@ export class Filters {
   draw(consortium) {
     const sections = [...consortium.sections.keys()].map((id) => this.section(id));
     const organizations = this.choice('Organization',
-      [['', 'every organization'], ...consortium.tree.organizations.map((each) => [each.id, each.name])],
+      [['', 'all organizations'], ...consortium.tree.organizations.map((each) => [each.id, each.name])],
       (value) => { this.organization = value; });
     const states = this.choice('State', STATES.map(([id, text]) => [id, text]), (value) => { this.state = value; });
     this.cardChip = el('button', { class: 'toggle card-filter', type: 'button', hidden: true, onclick: () => this.showCard('') });
@@ -52,7 +52,7 @@ export class Filters {
     this.card = card;
     this.cardChip.hidden = !card;
     this.cardChip.textContent = card ? `card ${card.slice(0, 8)} ✕` : '';
-    this.cardChip.setAttribute('aria-label', `card ${card.slice(0, 8)}: show all cards again`);
+    this.cardChip.setAttribute('aria-label', `card ${card.slice(0, 8)}: show all cards`);
     this.changed();
   }
 

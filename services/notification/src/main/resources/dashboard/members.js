@@ -37,18 +37,18 @@ export class Members {
     const isSilent = (member) => latest > 0 && !(latest - heard(member) < SILENT_MILLIS);
     const silent = organizations.filter(isSilent);
     const words = (member) => {
-      if (!latest) return 'nothing heard yet';
-      if (!member.lastHeard) return `silent since ${fullTime(Date.parse(heardSince))} or longer`;
-      return isSilent(member) ? `silent since ${fullTime(heard(member))}` : `heard at ${timeOfDay(heard(member))}`;
+      if (!latest) return 'no activity yet';
+      if (!member.lastHeard) return `inactive since ${fullTime(Date.parse(heardSince))} or earlier`;
+      return isSilent(member) ? `inactive since ${fullTime(heard(member))}` : `last active at ${timeOfDay(heard(member))}`;
     };
     this.list.replaceChildren(...organizations.map((member) => el('li', { 'data-silent': String(isSilent(member)) },
       el('strong', {}, member.name), el('span', { class: 'quiet' }, member.roles.join(', ')), el('span', { class: 'heard' }, words(member)),
-      el('span', { class: 'keys' }, `keys since ${member.keysSince ? fullTime(Date.parse(member.keysSince)) : 'the founding'}`))));
+      el('span', { class: 'keys' }, `keys in use since ${member.keysSince ? fullTime(Date.parse(member.keysSince)) : 'founding'}`))));
     this.amendments.replaceChildren(...amendments(this.consortium));
     const button = byId('members');
     button.hidden = false;
     button.dataset.silent = String(silent.length > 0);
     const proposed = pending.length ? `, ${pending.length} amendment${pending.length > 1 ? 's' : ''} pending` : '';
-    setText(button, `${organizations.length} members${silent.length ? `, ${silent.length} silent` : ''}${proposed}`);
+    setText(button, `${organizations.length} members${silent.length ? `, ${silent.length} inactive` : ''}${proposed}`);
   }
 }

@@ -73,8 +73,8 @@ export class Row {
 }
 
 export const WORDS = {
-  awaited: 'awaited',
-  unneeded: 'did not answer before the end',
+  awaited: 'response pending',
+  unneeded: 'did not respond before the outcome',
   content: 'countersigned the content',
   header: 'countersigned without access to the content',
   refused: 'refused',
@@ -92,7 +92,7 @@ function note(change, consortium) {
   const rejected = change.step('rejected');
   if (rejected) return sentence(rejected.data);
   const [first, ...more] = change.remarks;
-  return first ? `${consortium.name(first.organization)} remarked: ${sentence(first)}${more.length ? ` (and ${more.length} more)` : ''}` : '';
+  return first ? `${consortium.name(first.organization)} commented: ${sentence(first)}${more.length ? ` (and ${more.length} more)` : ''}` : '';
 }
 
 function fact(change) {
@@ -105,5 +105,5 @@ function fact(change) {
   const sealed = change.step('sealed');
   if (sealed) return `${sealed.data.organizations.length} seals · batch ${number(sealed.data.batch)}`;
   const missing = change.named.filter((id) => !change.answers.has(id)).length;
-  return missing && !change.step('decided') ? `${change.named.length - missing} of ${change.named.length} answered` : '';
+  return missing && !change.step('decided') ? `${change.named.length - missing} of ${change.named.length} responded` : '';
 }

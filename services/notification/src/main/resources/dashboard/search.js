@@ -93,11 +93,11 @@ export class Search {
   get words() {
     const count = this.changes.list.length;
     return {
-      searching: `Looking for ${this.text} …`,
+      searching: `Searching for ${this.text} …`,
       done: count ? `${this.text}: ${count} ${count === 1 ? 'change' : 'changes'}` : `Nothing found for ${this.text}`,
-      nowhere: `Nothing found for ${this.text}. This page does not know the address of your organization's service, which finds numbers.`,
-      refused: `Your organization's service does not let you look for ${this.text}.`,
-      away: `Could not look for ${this.text}: your organization's service does not answer.`,
+      nowhere: `Nothing found for ${this.text}. To search by claim number, add your organization's service to the setting 'services'.`,
+      refused: `You do not have permission to search for ${this.text}.`,
+      away: `The search for ${this.text} failed: your organization's service is not responding.`,
     }[this.state];
   }
 }

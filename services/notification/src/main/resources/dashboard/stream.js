@@ -20,7 +20,7 @@ export class Stream {
     addEventListener('offline', () => this.lost('This device is offline.'));
     addEventListener('online', () => this.atOnce());
     setInterval(() => {
-      if (this.socket && Date.now() - this.heard > LONGEST_SILENCE) this.lost('The connection fell silent.');
+      if (this.socket && Date.now() - this.heard > LONGEST_SILENCE) this.lost('The connection timed out.');
     }, LISTEN);
   }
 
@@ -52,7 +52,7 @@ export class Stream {
     } catch (failure) {
       if (attempt !== this.attempt) return;
       if (failure instanceof NotAuthenticated) this.listener.state('unauthenticated', {});
-      else this.again('The service does not answer.');
+      else this.again('The service is not responding.');
     }
   }
 

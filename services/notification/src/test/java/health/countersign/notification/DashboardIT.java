@@ -110,7 +110,7 @@ class DashboardIT {
 
         assertThat(row.locator(".stage")).hasText("committed");
         assertThat(row.locator(".note"))
-                .hasText("Riverside Hospital remarked: The entry begins outside its encounter. (and 1 more)");
+                .hasText("Riverside Hospital commented: The entry begins outside its encounter. (and 1 more)");
         row.click();
         assertThat(page.locator(".detail .findings[data-kind=remark]")).containsText("at /entries/0");
         close(page);
@@ -125,7 +125,7 @@ class DashboardIT {
         page.locator("#members").click();
 
         assertThat(page.locator(".members li")).hasCount(5);
-        assertThat(page.locator(".members li[data-silent=false]").first()).containsText("heard at");
+        assertThat(page.locator(".members li[data-silent=false]").first()).containsText("last active at");
         close(page);
     }
 
@@ -146,7 +146,8 @@ class DashboardIT {
 
         assertThat(page.locator(".amendments li")).hasCount(2);
         assertThat(page.locator("#consortium")).containsText("version 2");
-        assertThat(page.locator(".amendments li").first()).containsText("3 of 4 lanes have entered it; not yet: 2");
+        assertThat(page.locator(".amendments li").first())
+                .containsText("3 of 4 lanes use this version; waiting for: 2");
         assertThat(page.locator(".amendments li").last()).containsText("must still sign: Hospital hilltop");
         close(page);
     }
@@ -210,7 +211,7 @@ class DashboardIT {
         assertThat(page.locator("#state-text")).hasText("live");
         page.context().setOffline(true);
         fixture.restart(10_000, NotificationFixture.DEFAULTS);
-        assertThat(page.locator("#notice")).containsText("nothing is skipped");
+        assertThat(page.locator("#notice")).containsText("no events are skipped");
         Proposal proposal = eventFactory.medical(2);
         fixture.append(Topic.PROPOSALS, 2, eventFactory.submitted(proposal));
         page.context().setOffline(false);

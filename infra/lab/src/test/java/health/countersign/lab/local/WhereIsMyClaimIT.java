@@ -84,7 +84,7 @@ class WhereIsMyClaimIT {
         Page page = chromium.page(Chromium.WIDE);
         page.navigate(consortium.dashboard(HOSPITAL).toString());
         Locator waiting = page.locator("#waiting");
-        assertThat(waiting).containsText("No change that Hospital A knows of waits");
+        assertThat(waiting).containsText("Hospital A has no pending changes");
 
         // Stub the status response so that it lists pending changes and expiring certificates, because the local
         // consortium has neither.
@@ -99,10 +99,10 @@ class WhereIsMyClaimIT {
         });
         page.locator("#members").click();
 
-        assertThat(waiting).containsText("7 changes for Hospital B");
-        assertThat(waiting).containsText("1 change for seals");
-        assertThat(waiting.locator("[data-soon=true]")).containsText("CN=<hospital-a>Kafkaended");
-        assertThat(waiting.locator("[data-soon=false]")).containsText("CN=recordsHTTPSends");
+        assertThat(waiting).containsText("7 changes waiting for Hospital B");
+        assertThat(waiting).containsText("1 change waiting for seals");
+        assertThat(waiting.locator("[data-soon=true]")).containsText("CN=<hospital-a>Kafkaexpired");
+        assertThat(waiting.locator("[data-soon=false]")).containsText("CN=recordsHTTPSexpires");
         page.close();
     }
 

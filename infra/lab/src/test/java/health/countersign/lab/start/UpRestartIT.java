@@ -25,7 +25,7 @@ class UpRestartIT {
                 assertThat(start.locator("#no-patients")).isVisible();
                 assertThat(Chromium.a11yViolations(start)).isEmpty();
                 assertThat(UpFixture.follow(start, "Dashboard").locator("#empty"))
-                        .containsText("all is quiet");
+                        .containsText("no changes yet");
                 assertThat(up.process().output()).doesNotContain("No browser");
             }
             Files.delete(new ConsortiumDirectoryLayout(directory.resolve("data")).log());
