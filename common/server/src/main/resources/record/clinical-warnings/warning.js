@@ -51,6 +51,8 @@ export const warningBox = (warning) => box(warning.level, heading(warning),
  */
 export function rowWarningBox(warning, isInRow) {
   const evidence = warning.evidence.filter((each) => !isInRow(each));
+  // The summary of this kind has only the value, which the row shows.
+  if (warning.kind === 'emergency-vital-sign' && evidence.length === 0) return box(warning.level, heading(warning));
   return warningBox({ ...warning, evidence, detail: warning.evidence.length > 0 ? warning.summary : warning.detail });
 }
 

@@ -8,22 +8,29 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
 import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.SampleDataLocator;
 import health.countersign.server.page.RecordPageDriver;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests in a real browser that the chart reads records as a clinician would. */
 class ChartPageIT extends MemberApiTestBase {
@@ -31,6 +38,9 @@ class ChartPageIT extends MemberApiTestBase {
     private static final String MEDICATIONS = "Current medications";
     private static final String LABORATORY = "Laboratory results";
     private static final String PROBLEMS = "Problems";
+    private static final int HEIGHT = 900;
+    private static final int SMALL_WIDTH = 360;
+    private static final int SMALL_HEIGHT = 640;
     private static final Map<String, String> AUTHORS =
             Map.of("Coverage", "insurer", "ClaimResponse", "insurer", "Claim", "billing-office");
 
@@ -48,6 +58,12 @@ class ChartPageIT extends MemberApiTestBase {
         page = chromium.page(Chromium.WIDE);
         page.clock().setFixedTime("2026-12-26T17:00:00Z");
         record = new RecordPageDriver(page);
+    }
+
+    @AfterEach
+    void resetScreen() {
+        page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.SCREEN));
+        page.setViewportSize(Chromium.WIDE, HEIGHT);
     }
 
     @Test
@@ -98,7 +114,8 @@ class ChartPageIT extends MemberApiTestBase {
     void showsTheHistoryOfATestInAllUnits() throws IOException {
         openCase("07-creatinine-trend");
 
-        Locator trend = record.section("Results", "Trend");
+        button(record.section("Results", LABORATORY), "Trend: Creatinine").click();
+        Locator trend = page.getByRole(AriaRole.DIALOG);
         assertThat(trend.locator("tbody tr"))
                 .containsText(new String[] {"1.9 mg/dL", "354 µmol/L", "1.0 mg/dL", "0.9 mg/dL", "0.8 mg/dL"});
         assertThat(trend.locator("tbody tr").nth(1)).containsText("Dec 20, 2026");
@@ -167,13 +184,91 @@ class ChartPageIT extends MemberApiTestBase {
 
     @Test
     void showsDangerThatNoSourceHasFlagged() throws IOException {
-        openCase("cases/chart", "13-other-kinds");
-        assertThat(page.locator(".banner-core .flags li"))
-                .hasText(new String[] {"Pregnancy status: Pregnant, Dec 1, 2026", "Cardiac pacemaker: MR unsafe"});
-
         openCase("cases/chart", "08-danger-without-range");
         assertRow(LABORATORY, "Potassium", "7.9 mmol/L above range");
-        assertRow("Vital signs", "Blood pressure", "240/140 mmHg not assessed");
+        assertThat(summary("Vital signs").locator(".result.critical").filter(having("240/140")))
+                .hasText("240/140 mmHg see warning");
+        assertThat(summary("Vital signs").locator(".clinical-warning")).hasCount(2);
+        assertThat(summary("Vital signs").locator(".evidence")).hasCount(0);
+        button(summary("Vital signs"), "240/140").click();
+        assertThat(page.locator(".entry-summary")).containsText("emergency threshold");
+        assertThat(page.locator(".entry-summary")).not().containsText("not assessed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Chromium.WIDE, Chromium.NARROW})
+    void firstScreenShowsWhatMattersAndEmptySectionsTakeOneLine(int width) throws IOException {
+        page.setViewportSize(width, HEIGHT);
+        openCase("cases/chart", "13-other-kinds");
+
+        assertThat(page.locator(".flags li"))
+                .hasText(new String[] {"Pregnancy status: Pregnant, Dec 1, 2026", "Cardiac pacemaker: MR unsafe"});
+        assertThat(page.locator(".flags")).isInViewport();
+        assertThat(page.locator(".panel").getByText("Isotretinoin")).isInViewport();
+        assertThat(page.locator(".panel")).not().containsText("Pregnancy status");
+        Locator empty = summary("Vital signs");
+        assertThat(empty).containsText("None recorded.");
+        assertThat(button(empty, "Add vital signs")).isVisible();
+        assertThat(empty.boundingBox().height).isLessThan(50);
+        assertAccessible(width);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Chromium.WIDE, Chromium.NARROW})
+    void flowsheetPagesThroughTimeAndLeadsToEachEntry(int width) throws IOException {
+        page.setViewportSize(width, HEIGHT);
+        navigate("card=" + crowdedCard() + "&tab=results");
+        Locator panel = page.getByRole(AriaRole.TABLE, new Page.GetByRoleOptions().setName("Electrolytes"));
+
+        assertThat(panel.locator("thead .day").first()).hasText("Dec 8, 2026");
+        assertThat(panel.locator(".result.critical")).hasText("8 mmol/L critically high");
+        assertThat(panel.locator(".latest")).containsText(Pattern.compile("Latest: 2 mmol/L.*Dec 1, 2026"));
+        assertAccessible(width);
+        button(page.locator(".flowsheet"), "Older").click();
+        assertThat(panel.locator("thead .day").first())
+                .hasText(width == Chromium.WIDE ? "Dec 2, 2026" : "Dec 6, 2026");
+        panel.locator(".value").first().click();
+        assertThat(page.locator(".entry-summary")).containsText("Recorded by Hospital A");
+    }
+
+    @Test
+    void filterSearchesAllPagesSurvivesAnUpdateAndIsNotPrinted() throws IOException {
+        String card = crowdedCard();
+        navigate("card=" + card);
+        Locator procedures = summary("Procedures");
+        assertThat(procedures).not().containsText("Suture 1:");
+
+        procedures.getByRole(AriaRole.SEARCHBOX).fill("suture 1:");
+        assertThat(procedures.getByRole(AriaRole.STATUS)).hasText("2 of 15 match, 13 hidden");
+        commit(card, List.of(procedure(21)));
+
+        assertThat(procedures.getByRole(AriaRole.STATUS)).hasText("3 of 16 match, 13 hidden");
+        assertThat(procedures.getByRole(AriaRole.SEARCHBOX)).isFocused();
+        assertThat(procedures.getByRole(AriaRole.LISTITEM)).hasCount(3);
+        assertThat(procedures.getByText("Suture 15:")).isHidden();
+        assertAccessible(Chromium.WIDE);
+        page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+        assertThat(procedures.getByText("Suture 15:")).isVisible();
+    }
+
+    @Test
+    void headerTakesAQuarterOfASmallPhoneAndCountsTheAlerts() throws IOException {
+        String card = crowdedCard();
+        try (Page phone = chromium.page(SMALL_WIDTH)) {
+            phone.setViewportSize(SMALL_WIDTH, SMALL_HEIGHT);
+            phone.navigate(address("card=" + card));
+            assertThat(phone.locator(".alert-digest")).containsText(Pattern.compile("1 critical.*12 allergies"));
+            assertThat(phone.locator(".critical-results")).isInViewport();
+            assertThat(headerHeight(phone)).isLessThanOrEqualTo(SMALL_HEIGHT / 4.0);
+
+            phone.getByLabel("Menu", new Page.GetByLabelOptions().setExact(true)).click();
+            phone.getByText("Deutsch").click();
+
+            assertThat(phone.locator(".alert-digest")).containsText("12 Allergien");
+            assertThat(headerHeight(phone)).isLessThanOrEqualTo(SMALL_HEIGHT / 4.0);
+            assertThat(phone.evaluate("document.documentElement.scrollWidth")).isEqualTo(SMALL_WIDTH);
+            assertThat(Chromium.a11yViolations(phone)).isEmpty();
+        }
     }
 
     @Test
@@ -271,10 +366,80 @@ class ChartPageIT extends MemberApiTestBase {
         navigate("card=" + card);
     }
 
+    /** Creates a card with a long name, many allergies and procedures, and a panel that was reported on eight days. */
+    private String crowdedCard() {
+        JsonObject person = json(
+                "{resourceType: 'Patient', id: ?, name: [{given: ['Maria', 'Magdalena'], family: ?}]}",
+                patient,
+                "Wolfeschlegelsteinhausen-" + patient);
+        String card = committed(HOSPITAL, submit(HOSPITAL, "/v1/cards", person)).getString("card");
+        List<JsonObject> entries = new ArrayList<>();
+        IntStream.rangeClosed(1, 15).mapToObj(this::procedure).forEach(entries::add);
+        for (int number = 1; number <= 12; number++) {
+            entries.add(json("{resourceType: 'AllergyIntolerance', id: ?}", "allergy-" + number)
+                    .put("code", JsonObject.of("text", "Allergen " + number))
+                    .put("patient", reference("Patient/" + patient)));
+        }
+        for (int day = 1; day <= 8; day++) {
+            JsonObject potassium = result("Potassium", day, day);
+            entries.add(day < 8 ? potassium : potassium.put("interpretation", JsonArray.of(json("{text: 'HH'}"))));
+            entries.add(report("Potassium", day));
+        }
+        entries.addAll(List.of(result("Calcium", 1, 2), report("Calcium", 1)));
+        commit(card, entries);
+        return card;
+    }
+
+    private JsonObject procedure(int day) {
+        return entry("Procedure", "procedure-" + day, "Suture " + day + ": hand")
+                .put("status", "completed")
+                .put("performedDateTime", "2026-11-%02d".formatted(day));
+    }
+
+    private JsonObject result(String test, int day, int value) {
+        return entry("Observation", test + day, test)
+                .put("category", JsonArray.of(json("{coding: [{code: 'laboratory'}]}")))
+                .put("effectiveDateTime", "2026-12-0" + day)
+                .put("valueQuantity", JsonObject.of("value", value, "unit", "mmol/L"));
+    }
+
+    private JsonObject report(String test, int day) {
+        return entry("DiagnosticReport", "report-" + test + day, "Electrolytes")
+                .put("result", JsonArray.of(reference("Observation/" + test + day)));
+    }
+
+    private JsonObject entry(String type, String id, String name) {
+        return json("{resourceType: ?, id: ?, status: 'final', code: {text: ?}}", type, id, name)
+                .put("subject", reference("Patient/" + patient));
+    }
+
+    private static void commit(String card, List<JsonObject> entries) {
+        JsonObject change = change(entries.toArray(JsonObject[]::new));
+        committed(HOSPITAL, expect(202, post(HOSPITAL, changes(card), change)).bodyAsJsonObject());
+    }
+
+    private static double headerHeight(Page phone) {
+        BoundingBox tabs = phone.locator(".tabs").boundingBox();
+        return tabs.y + tabs.height;
+    }
+
+    private static void assertAccessible(int width) throws IOException {
+        assertThat(Chromium.a11yViolations(page)).isEmpty();
+        assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(width);
+    }
+
+    private static String address(String query) {
+        return "http://127.0.0.1:%d/record/?%s#token=%s"
+                .formatted(consortium.port(HOSPITAL), query, consortium.token(HOSPITAL));
+    }
+
     private static void navigate(String query) {
-        page.navigate("http://127.0.0.1:%d/record/?%s#token=%s"
-                .formatted(consortium.port(HOSPITAL), query, consortium.token(HOSPITAL)));
+        page.navigate(address(query));
         record.awaitLoaded();
+    }
+
+    private static Locator.FilterOptions having(String text) {
+        return new Locator.FilterOptions().setHasText(text);
     }
 
     private static Locator summary(String heading) {
@@ -287,7 +452,7 @@ class ChartPageIT extends MemberApiTestBase {
 
     /** Asserts that a row of the summary shows these texts without a click. */
     private static void assertRow(String heading, String title, String... texts) {
-        Locator row = summary(heading).locator("li, tr").filter(new Locator.FilterOptions().setHasText(title));
+        Locator row = summary(heading).locator("li, tr:not(.addendum)").filter(having(title));
         assertThat(row).isVisible();
         assertThat(row.innerText()).contains(texts);
     }

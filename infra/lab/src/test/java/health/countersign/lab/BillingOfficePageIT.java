@@ -306,7 +306,7 @@ class BillingOfficePageIT extends X12PayerTestBase {
         assertThat(page.locator(".requested")).isInViewport();
         assertThat(page.locator(".claim-account")).hasCount(10);
         page.getByLabel("Claim number, date").fill("N-1499");
-        assertThat(page.locator(".debts")).hasText("Payer owes $1,500.00");
+        assertThat(page.locator(".debts:visible")).hasText("Payer owes $1,500.00");
     }
 
     private static void decide(String number, String charge, String paid, String details) {

@@ -119,6 +119,12 @@ class RecordPageTest {
     }
 
     @Test
+    void modulesArrangeTheFlowsheetAndFilterLists() throws Exception {
+        assertThat(NodeJsModuleRunner.withVerifier(directory, "flowsheet.mjs").run("flowsheet.mjs", List.of()))
+                .contains("fail 0");
+    }
+
+    @Test
     void modulesLoadAndOverrideClinicalWarnings() throws Exception {
         assertThat(NodeJsModuleRunner.withVerifier(directory, "clinical-warnings.mjs")
                         .run("clinical-warnings.mjs", List.of()))

@@ -24,7 +24,7 @@ class RecordPictureIT {
                 UpFixture up = UpFixture.start(directory, "--samples")) {
             Page page = UpFixture.follow(up.openStartPage(chromium, Chromium.WIDE), "Miriam Castellano");
             assertThat(page.locator("button.verification")).containsText("verified");
-            assertThat(page.locator("canvas").first()).isVisible();
+            assertThat(page.locator(".flowsheet").first()).isVisible();
             page.screenshot(new Page.ScreenshotOptions().setPath(PICTURE));
         }
         assertThat(PICTURE).isNotEmptyFile();
