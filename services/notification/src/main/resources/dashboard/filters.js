@@ -4,7 +4,7 @@ import { byId, el } from './elements.js';
 
 const STATES = [
   ['', 'all states', () => true],
-  ['open', 'in progress', (change) => !change.ended],
+  ['open', 'pending', (change) => !change.ended],
   ['committed', 'committed', (change) => change.stage === 'committed'],
   ['lost', 'rejected or expired', (change) => change.lost],
   ['refused', 'with a refusal', (change) => change.refusals.length > 0],
