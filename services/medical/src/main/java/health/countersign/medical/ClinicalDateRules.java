@@ -11,6 +11,7 @@ import health.countersign.rules.resource.CitableEntryFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,12 @@ import java.util.stream.Stream;
  * visit by hours or weeks (see infra/synthea/data.md).
  */
 final class ClinicalDateRules {
+    /**
+     * The types that refer to a visit, but are dated by their creation or by a billing period. Neither date has to fall
+     * within the visit. The rule {@code claim-period-differs} checks that a claim's period includes the visit.
+     */
+    private static final Set<String> BILLING_TYPES = Set.of("Claim", "ExplanationOfBenefit");
+
     private ClinicalDateRules() {}
 
     /**
@@ -31,6 +38,7 @@ final class ClinicalDateRules {
                 "outside-visit",
                 "The entry's start time is outside the visit that it references.",
                 (entry, change, card) -> findingIf(distance(entry, change, card)
+                        .filter(gap -> !BILLING_TYPES.contains(entry.type()))
                         .filter(gap -> gap.compareTo(settings.encounterSlack()) > 0)
                         .filter(gap -> !tooFar(entry, gap, settings))
                         .isPresent()));

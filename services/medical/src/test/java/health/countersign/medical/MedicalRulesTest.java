@@ -3,6 +3,7 @@ package health.countersign.medical;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
@@ -57,6 +58,25 @@ class MedicalRulesTest {
                 .containsExactly("outside-visit");
         assertThat(codes(review(moved("MedicationRequest", "authoredOn", Period.ofDays(365)))))
                 .containsExactly("far-from-visit");
+    }
+
+    @Test
+    void claimOrExplanationOfBenefitCreatedAfterItsVisitIsNoRemark() {
+        InMemoryCardView card = card("Observation");
+        for (String type : List.of("Claim", "ExplanationOfBenefit")) {
+            ObjectNode resource = JsonNodeFactory.instance.objectNode();
+            resource.put("resourceType", type).put("id", "late").put("created", "2026-03-10");
+            resource.putArray("item")
+                    .addObject()
+                    .putArray("encounter")
+                    .add(first("Observation").get("encounter"));
+            CardEntry entry = InMemoryCardView.entry(resource);
+
+            ReviewVerdict verdict = RULES.review(
+                    InMemoryCardView.change(entry, Map.of(entry.name(), Optional.empty()), List.of()), card);
+
+            assertThat(verdict.remarks()).extracting(ReviewFinding::code).doesNotContain("outside-visit");
+        }
     }
 
     @Test
