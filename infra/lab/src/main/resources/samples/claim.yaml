@@ -114,3 +114,10 @@ steps:
                     - {system: "https://x12.org/codes/claim-adjustment-reason-codes", code: "197",
                        display: Prior authorization absent}
         payment: {type: {coding: [{system: <hl7>/ex-paymenttype, code: complete}]}, amount: *nothing}
+# The gateway refuses this result, because the date of birth in PID-7 should be 19851123. Only Hospital A's chart
+# reports the refusal, and the start page opens this patient at the billing office.
+message: |
+  MSH|^~\&|LAB|HOSPA|||<hl7-today-1>101500||ORU^R01|SAMPLE-2|P|2.5.1
+  PID|1||A-318260^^^HOSPA&2.999.50.1&ISO^MR||Raman^Priya||19740922|F
+  OBR|1||L-77120|718-7^Hemoglobin^LN|||<hl7-today-1>083000||||||||||||||||||F
+  OBX|1|NM|718-7^Hemoglobin^LN||13.1|g/dL^g/dL^UCUM|12.0-15.5|N|||F

@@ -178,9 +178,3 @@ steps:
         code: {coding: [{system: <loinc>, code: 29463-7}], text: Body weight}
         effectiveDateTime: <today-3 08:05>
         valueQuantity: {value: 78.4, unit: kg, system: <ucum>, code: kg}
-# The gateway refuses this result, because the date of birth in PID-7 should be 19610314.
-message: |
-  MSH|^~\&|LAB|HOSPA|||<hl7-today-1>101500||ORU^R01|SAMPLE-1|P|2.5.1
-  PID|1||A-204817^^^HOSPA&2.999.50.1&ISO^MR||Castellano^Miriam||19740922|F
-  OBR|1||L-77120|2823-3^Potassium^LN|||<hl7-today-1>083000||||||||||||||||||F
-  OBX|1|NM|2823-3^Potassium^LN||5.3|mmol/L^mmol/L^UCUM|3.5-5.1|H|||F

@@ -1,5 +1,7 @@
 // Fills the start page with the links that the server returns for the key in the page's address.
 
+import { enableDemonstrations } from './demonstrations.js';
+
 /**
  * @typedef {{name: string, topic: string, description: string, tab: string, viewer: string, link: string}} Patient
  * @typedef {{name: string, roles: string[], link: string}} Organization
@@ -10,6 +12,7 @@
  * @property {string} dashboard
  * @property {string} api
  * @property {string} directory
+ * @property {string} [demonstrationPatient] the patient's name, which is missing if there are no samples
  */
 
 /** @type {Record<string, string>} The SVG path of the icon for each tab of the chart. */
@@ -58,6 +61,9 @@ function organizationCard({ roles, ...fields }) {
 
 /** @param {Links} links */
 function showLinks(links) {
+  byId('demonstrations').hidden = !links.demonstrationPatient;
+  byId('no-demonstrations').hidden = Boolean(links.demonstrationPatient);
+  byId('demonstration-patient').textContent = links.demonstrationPatient ?? '';
   byId('patients').replaceChildren(...links.patients.map(patientCard));
   byId('no-patients').hidden = links.patients.length > 0;
   byId('organizations').replaceChildren(...links.organizations.map(organizationCard));
@@ -73,11 +79,9 @@ addEventListener('hashchange', () => location.reload());
 const headers = { authorization: `Bearer ${location.hash.slice(1)}` };
 const response = await fetch('links.json', { headers }).catch(() => null);
 if (response?.ok) {
+  enableDemonstrations(headers);
   showLinks(await response.json());
 } else {
   byId('problem').textContent = "To see the links, open the complete address that 'countersign up' printed.";
   byId('problem').hidden = false;
 }
-
-// The empty export marks this file as a module for the type checker.
-export {};

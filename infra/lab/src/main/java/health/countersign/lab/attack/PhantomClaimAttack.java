@@ -1,11 +1,6 @@
 package health.countersign.lab.attack;
 
 import health.countersign.client.Change;
-import health.countersign.domain.Base64Url;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 
 /**
  * A simulated attack that submits a claim for a visit that never happened. A claim needs proof that its visit was
@@ -26,24 +21,8 @@ final class PhantomClaimAttack extends Attack {
         String visit = FhirSamples.id();
         Change claim = Change.of("billing")
                 .entry(FhirSamples.claim(FhirSamples.id(), victim.patient(), visit))
-                .citation(withId(victim.visitCitation(), visit));
+                .citation(CitationForger.withId(victim.visitCitation(), visit));
         return context.expectFailure(context.clients()
                 .submit(context.roles().billing(), victim.card().value(), claim));
-    }
-
-    /**
-     * Returns a copy of a citation (proof that an entry was committed) with the entry's id replaced. The hashes are
-     * unchanged, so the proof becomes invalid.
-     */
-    private static Buffer withId(Buffer citation, String id) {
-        JsonObject tree = new JsonObject(citation);
-        JsonArray opened = tree.getJsonArray("opened");
-        for (int i = 0; i < opened.size(); i++) {
-            JsonObject leaf = opened.getJsonObject(i);
-            if (leaf.getString("field").equals("id")) {
-                leaf.put("value", Base64Url.encode(id.getBytes(StandardCharsets.UTF_8)));
-            }
-        }
-        return tree.toBuffer();
     }
 }

@@ -145,8 +145,8 @@ public final class UpCommand extends ConsoleCommand {
 
     @Option(
             names = "--samples",
-            description = "Add five invented patients, unless the directory already has them. On a terminal, also"
-                    + " open the start page in a browser. There is no start page with separate processes.")
+            description = "Add invented patients, unless the directory already has them. On a terminal, also open"
+                    + " the start page with its demonstrations. There is no start page with separate processes.")
     private boolean samples;
 
     @Option(names = "--no-browser", description = "With --samples, do not open a browser.")
@@ -195,9 +195,7 @@ public final class UpCommand extends ConsoleCommand {
             gateways.start(withGateway);
             loadSamples(console, files, local.addresses(), gateways);
             try (StartPageServer startPage = StartPageServer.start(
-                    local,
-                    StartupBanner.mainOrganization(local.addresses()),
-                    SampleProgressFile.read(files).patients())) {
+                    local, StartupBanner.mainOrganization(local.addresses()), SampleProgressFile.read(files))) {
                 announce(console, startPage.link(), files);
                 console.line(LocalConsortiumStarter.upLine(startNanos, files));
                 StartupBanner.lines(local, console.isTerminal()).forEach(console::line);

@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The file {@code samples.json}, which records the samples that a consortium has received. A later run skips them, so
@@ -61,15 +62,28 @@ public final class SampleProgressFile {
         }
     }
 
-    /** Returns the patients whose records have been written completely. */
+    /** Returns the patients that the start page lists, if their records have been written completely. */
     public List<SamplePatient> patients() {
+        return completedSamples()
+                .filter(sample -> !sample.isForDemonstrations())
+                .map(sample -> sample.toPatient(cards.getString(sample.key())))
+                .toList();
+    }
+
+    /** Returns the patient of the start page's demonstrations, if the record has been written completely. */
+    public Optional<DemonstrationPatient> demonstrationPatient() {
+        return completedSamples()
+                .filter(SampleTemplate::isForDemonstrations)
+                .map(sample -> sample.toDemonstrationPatient(cards.getString(sample.key())))
+                .findFirst();
+    }
+
+    private Stream<SampleTemplate> completedSamples() {
         return cards.isEmpty()
-                ? List.of()
+                ? Stream.empty()
                 : templates().stream()
                         .filter(sample ->
-                                completedSteps(sample) >= sample.steps().size())
-                        .map(sample -> sample.toPatient(cards.getString(sample.key())))
-                        .toList();
+                                completedSteps(sample) >= sample.steps().size());
     }
 
     /** Returns all samples, with dates relative to the day of the first run. */

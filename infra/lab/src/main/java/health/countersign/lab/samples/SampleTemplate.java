@@ -34,7 +34,9 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
  * </ul>
  */
 final class SampleTemplate {
-    private static final List<String> KEYS = List.of("trend", "discharge", "claim", "duplicate", "sharing");
+    private static final String DEMONSTRATIONS = "demonstrations";
+    private static final List<String> KEYS =
+            List.of("trend", "discharge", "claim", "duplicate", "sharing", DEMONSTRATIONS);
     private static final int MAX_YAML_ALIASES = 500;
     private static final Pattern PLACEHOLDER = Pattern.compile("<([a-z][a-z0-9+: -]*)>");
     private static final Pattern DATE = Pattern.compile("(hl7-)?today([+-]\\d+)(?: (\\d\\d:\\d\\d))?");
@@ -74,6 +76,11 @@ final class SampleTemplate {
         return file.getString("name");
     }
 
+    /** Returns whether the start page uses this patient for its demonstrations, instead of listing the patient. */
+    boolean isForDemonstrations() {
+        return key.equals(DEMONSTRATIONS);
+    }
+
     List<Step> steps() {
         return objects(new JsonArray(fill(file.getJsonArray("steps").encode()))).stream()
                 .map(step -> new Step(
@@ -94,6 +101,10 @@ final class SampleTemplate {
                 file.getBoolean("asPatient", false));
         return new SamplePatient(
                 name(), file.getString("topic"), file.getString("description"), view, card, valueOf("patient"));
+    }
+
+    DemonstrationPatient toDemonstrationPatient(String card) {
+        return new DemonstrationPatient(name(), card, valueOf("patient"));
     }
 
     private static List<JsonObject> objects(JsonArray array) {

@@ -34,7 +34,7 @@ class SamplesTest {
         SampleTemplate later = SampleTemplate.all(DAY.plusDays(1)).get(0);
 
         assertThat(sample.steps().toString()).contains("2031-02-27T08:15:00");
-        assertThat(sample.message().orElseThrow()).contains("|20310301101500|");
+        assertThat(SampleTemplate.all(DAY).get(2).message().orElseThrow()).contains("|20310301101500|");
         assertThat(later.steps().toString()).contains("2031-02-28T08:15:00");
         assertThat(later.toPatient("card")).isEqualTo(sample.toPatient("card"));
     }
@@ -85,6 +85,23 @@ class SamplesTest {
     }
 
     @Test
+    void demonstrationPatientIsAvailableButNotListed() throws IOException {
+        SampleProgressFile progress = SampleProgressFile.read(new ConsortiumDirectoryLayout(directory));
+        for (SampleTemplate sample : progress.templates()) {
+            assertThat(progress.demonstrationPatient()).isEmpty();
+            for (int step = 0; step < sample.steps().size(); step++) {
+                progress.completeStep(sample, Optional.of(sample.key()));
+            }
+        }
+
+        assertThat(progress.demonstrationPatient().map(DemonstrationPatient::card))
+                .contains("demonstrations");
+        assertThat(progress.patients())
+                .hasSize(5)
+                .noneMatch(patient -> patient.card().equals("demonstrations"));
+    }
+
+    @Test
     void rejectsProgressFileOfUnknownVersion() throws IOException {
         Files.writeString(directory.resolve("samples.json"), "{\"v\": 2}");
 
@@ -103,7 +120,7 @@ class SamplesTest {
         new SampleLoader(new Console(writer, writer, false), Map.of(), Map.of()).load(files);
 
         assertThat(output.toString().lines())
-                .hasSize(5)
+                .hasSize(6)
                 .contains(
                         "could not add all sample data of Priya Raman: the consortium has no organization hospital-a");
     }

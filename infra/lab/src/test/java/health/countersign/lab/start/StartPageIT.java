@@ -3,10 +3,14 @@ package health.countersign.lab.start;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.app.consortium.ProgramAddresses;
@@ -24,6 +28,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -31,6 +36,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the README's first command, and follows the links of the start page in a browser. */
+/** Runs the README's first command, and uses the links and demonstrations of the start page in a browser. */
 class StartPageIT {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
 
@@ -78,22 +85,88 @@ class StartPageIT {
 
     @ParameterizedTest
     @CsvSource({
-        "Miriam Castellano, Potassium",
-        "Walter Lindqvist, Discharge summary",
-        "Priya Raman, Denied",
-        "Jonathan Whitfield, Compare the records",
-        "Sofia Brandvold, Counseling for anxiety",
-        "Work lists, The birth dates differ",
-        "Dashboard, as Hospital A",
-        "API reference, /v1/cards"
+        "Miriam Castellano, Potassium, Signatures verified",
+        "Walter Lindqvist, Discharge summary, Signatures verified",
+        "Priya Raman, Denied, Signatures verified",
+        "Jonathan Whitfield, Compare the records, Signatures partly verified",
+        "Sofia Brandvold, Counseling for anxiety, Signatures verified"
     })
+    void chartShowsItsStoryAndNoOtherNotice(String patient, String text, String verification) {
+        try (Page start = up.openStartPage(chromium, Chromium.WIDE)) {
+            Page chart = UpFixture.follow(start, patient);
+            assertShows(chart, text);
+            assertThat(chart.locator("button.verification")).containsText(verification);
+            assertThat(chart.getByText("was not stored")).hasCount(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Work lists, The birth dates differ", "Dashboard, as Hospital A", "API reference, /v1/cards"})
     void linkShowsWhatItPromises(String link, String text) {
         try (Page start = up.openStartPage(chromium, Chromium.WIDE)) {
-            assertThat(UpFixture.follow(start, link)
-                            .getByText(text)
-                            .locator("visible=true")
-                            .first())
-                    .isVisible();
+            assertShows(UpFixture.follow(start, link), text);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "signatures, countersigned.*Committed to the ledger.*proves who recorded what, Heart rate",
+        "claim, refused to sign.*citation-false.*Nothing was stored, does not match that change",
+        "warning, Critical warning.*Penicillin G.*Recorded byHospital ADate\\d{4}-, Anaphylaxis",
+        "tampering, original passes.*Mild rash.*copy fails.*does not match the change.s commitment, Anaphylaxis"
+    })
+    void demonstrationShowsItsStepsAndLinksToTheChart(String name, String steps, String chartText) {
+        try (Page start = up.openStartPage(chromium, Chromium.WIDE)) {
+            Locator panel = UpFixture.demonstrate(start, name);
+            UpFixture.assertExpectedOutcome(panel);
+            assertThat(panel.textContent()).containsPattern("(?s)" + steps);
+            assertShows(start.context().waitForPage(panel.getByRole(AriaRole.LINK)::click), chartText);
+        }
+    }
+
+    @Test
+    void demonstrationsRunConcurrentlyAndLeaveTheOtherSamplesAlone() throws Exception {
+        List<String> before = histories();
+        HttpClient http = HttpClient.newHttpClient();
+        List<CompletableFuture<HttpResponse<String>>> runs = UpFixture.DEMONSTRATIONS.stream()
+                .flatMap(name -> Stream.of(name, name))
+                .map(name -> demonstration(name, up.link().getFragment()).build())
+                .map(request -> http.sendAsync(request, HttpResponse.BodyHandlers.ofString()))
+                .toList();
+
+        assertThat(runs.stream().map(run -> run.join().body())).allMatch(body -> body.contains("\"expected\":true"));
+        assertThat(histories()).isEqualTo(before);
+        Path packs = up.files().directory().resolve("demonstrations");
+        assertThat(packs.toFile().list()).containsExactlyInAnyOrder("original.zip", "forged.zip");
+        CommandResult.run("verify", "--pack", packs.resolve("original.zip").toString())
+                .ok();
+        CommandResult.run("verify", "--pack", packs.resolve("forged.zip").toString())
+                .is(ExitCode.NO, "commitment");
+    }
+
+    @Test
+    void demonstrationsNeedTheKeyAndPost() throws Exception {
+        String key = up.link().getFragment();
+        assertThat(ConsortiumFixtures.send(demonstration("signatures", "wrong")).statusCode())
+                .isEqualTo(401);
+        assertThat(ConsortiumFixtures.send(demonstration("signatures", key).GET())
+                        .statusCode())
+                .isEqualTo(405);
+        assertThat(ConsortiumFixtures.send(demonstration("unknown", key)).statusCode())
+                .isEqualTo(404);
+        HttpResponse<String> allowed = ConsortiumFixtures.send(demonstration("warning", key));
+        assertThat(allowed.headers().allValues("cache-control")).containsExactly("no-store");
+        assertThat(allowed.headers().map()).doesNotContainKey("access-control-allow-origin");
+    }
+
+    @Test
+    void interruptedDemonstrationIsNotShownAsSuccess() throws IOException {
+        try (Page start = up.openStartPage(chromium, Chromium.NARROW)) {
+            start.route("**/demonstrations/*", route -> route.fulfill(new Route.FulfillOptions().setBody("")));
+            Locator panel = UpFixture.demonstrate(start, "claim");
+            assertThat(panel.getByRole(AriaRole.STATUS)).containsText("did not finish");
+            assertThat(panel).hasAttribute("data-outcome", "unexpected");
+            assertThat(Chromium.a11yViolations(start)).isEmpty();
         }
     }
 
@@ -101,6 +174,11 @@ class StartPageIT {
     @ValueSource(ints = {Chromium.WIDE, Chromium.NARROW})
     void isAccessible(int width) throws IOException {
         try (Page page = up.openStartPage(chromium, width)) {
+            // A wide page shows only the last panel, and a narrow page shows all four.
+            UpFixture.DEMONSTRATIONS.stream()
+                    .map(name -> UpFixture.demonstrate(page, name))
+                    .toList()
+                    .forEach(UpFixture::assertExpectedOutcome);
             assertThat(KeyboardNavigationChecker.unreachableElements(page)).isEmpty();
             assertThat(Chromium.a11yViolations(page)).isEmpty();
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
@@ -153,13 +231,22 @@ class StartPageIT {
         assertThat(load(services(), Map.of(HOSPITAL, gateway()))).isEmpty();
 
         assertThat(histories()).isEqualTo(before);
-        JsonObject messages = new JsonObject(get(gateway().resolve("/v1/messages?number=SAMPLE-1")));
+        JsonObject messages = new JsonObject(get(gateway().resolve("/v1/messages?number=SAMPLE-2")));
         assertThat(messages.getJsonArray("messages")).hasSize(1);
     }
 
     @Test
     void secondRunSendsNoRequest() {
         assertThat(load(Map.of(), Map.of())).isEmpty();
+    }
+
+    private static void assertShows(Page page, String text) {
+        assertThat(page.getByText(text).locator("visible=true").first()).isVisible();
+    }
+
+    private static HttpRequest.Builder demonstration(String name, String key) {
+        return ConsortiumFixtures.request(up.link().resolve("/demonstrations/" + name), key)
+                .POST(HttpRequest.BodyPublishers.noBody());
     }
 
     /** Loads the samples, and returns the output. */

@@ -2,6 +2,7 @@ package health.countersign.lab.start;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
@@ -10,11 +11,15 @@ import health.countersign.platform.http.Chromium;
 import health.countersign.processes.ChildJvmProcess;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
 
 /** A running {@code countersign up} command, with the link that it printed. */
 record UpFixture(ChildJvmProcess process, ConsortiumDirectoryLayout files, URI link) implements AutoCloseable {
+    static final List<String> DEMONSTRATIONS = List.of("signatures", "claim", "warning", "tampering");
+
     static UpFixture start(Path directory, String... options) {
         return start(directory, Map.of(), options);
     }
@@ -37,6 +42,21 @@ record UpFixture(ChildJvmProcess process, ConsortiumDirectoryLayout files, URI l
         page.navigate(link.toString());
         assertThat(page.locator("#content")).isVisible();
         return page;
+    }
+
+    /** Starts a demonstration on the start page, and returns the panel that shows its progress. */
+    static Locator demonstrate(Page startPage, String name) {
+        Locator demonstration = startPage.locator(".demonstration[data-name=" + name + "]");
+        demonstration.locator("button").click();
+        return demonstration.locator(".panel");
+    }
+
+    /** Waits until a demonstration has ended, and asserts that it had the expected outcome. */
+    static void assertExpectedOutcome(Locator panel) {
+        assertThat(panel.locator(".verdict")).hasCount(1);
+        Assertions.assertThat(panel.getAttribute("data-outcome"))
+                .as(panel.textContent())
+                .isEqualTo("expected");
     }
 
     /** Clicks a link of the start page, and returns the tab that it opens. */

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts one directory without and then with {@code --samples}. */
+/** Starts one directory without {@code --samples}, with it, and again without it. */
 @LongRunning
 class UpRestartIT {
     @Test
@@ -23,6 +23,8 @@ class UpRestartIT {
             try (UpFixture up = UpFixture.start(directory)) {
                 Page start = up.openStartPage(chromium, Chromium.NARROW);
                 assertThat(start.locator("#no-patients")).isVisible();
+                assertThat(start.locator("#no-demonstrations")).isVisible();
+                assertThat(start.locator("#demonstrations")).isHidden();
                 assertThat(Chromium.a11yViolations(start)).isEmpty();
                 assertThat(UpFixture.follow(start, "Dashboard").locator("#empty"))
                         .containsText("no changes yet");
@@ -34,7 +36,16 @@ class UpRestartIT {
                 assertThat(up.openStartPage(chromium, Chromium.WIDE).locator(".patient"))
                         .hasCount(5);
                 assertThat(up.process().output()).contains("needs the option --gateway hospital-a");
+                runDemonstrations(up, chromium);
+            }
+            try (UpFixture up = UpFixture.start(directory)) {
+                runDemonstrations(up, chromium);
             }
         }
+    }
+
+    private static void runDemonstrations(UpFixture up, Chromium chromium) {
+        Page start = up.openStartPage(chromium, Chromium.WIDE);
+        UpFixture.DEMONSTRATIONS.forEach(name -> UpFixture.assertExpectedOutcome(UpFixture.demonstrate(start, name)));
     }
 }

@@ -1,0 +1,48 @@
+# The patient of the start page's demonstrations, which add entries to her record. The page does not list her.
+name: Nora Okafor
+steps:
+  - organization: hospital-a
+    resources:
+      - resourceType: Patient
+        id: <patient>
+        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.1", value: A-427193}]
+        name: [{family: Okafor, given: [Nora]}]
+        gender: female
+        birthDate: "1972-08-19"
+        telecom: [{system: phone, value: 555-0152, use: mobile}]
+        address: [{line: [64 Linden Avenue], city: Fairhaven, state: OR, postalCode: "97001"}]
+      - &visit
+        resourceType: Encounter
+        id: <emergency-visit>
+        subject: &patient {reference: Patient/<patient>}
+        status: finished
+        class: {system: <hl7>/v3-ActCode, code: EMER, display: emergency}
+        type: [{text: Emergency department visit}]
+        reasonCode: [{text: Reaction to a penicillin injection}]
+        serviceProvider: {display: Hospital A}
+        period: {start: <today-1130 13:10>, end: <today-1130 21:30>}
+      - resourceType: AllergyIntolerance
+        id: <penicillin>
+        patient: *patient
+        clinicalStatus: {coding: [{system: <hl7>/allergyintolerance-clinical, code: active}]}
+        verificationStatus: {coding: [{system: <hl7>/allergyintolerance-verification, code: confirmed}]}
+        category: [medication]
+        criticality: high
+        code: {coding: [{system: <rxnorm>, code: "7980"}], text: Penicillin G}
+        reaction: [{manifestation: [{text: Anaphylaxis}], severity: severe}]
+        recordedDate: <today-1130>
+  - organization: hospital-b
+    resources:
+      - <<: *visit
+        id: <urgent-care-visit>
+        class: {system: <hl7>/v3-ActCode, code: AMB, display: ambulatory}
+        type: [{text: Urgent care visit}]
+        reasonCode: [{text: Facial pain and fever}]
+        serviceProvider: {display: Hospital B}
+        period: {start: <today-1 09:00>, end: <today-1 09:30>}
+      - resourceType: Condition
+        id: <sinusitis>
+        subject: *patient
+        clinicalStatus: {coding: [{system: <hl7>/condition-clinical, code: active}]}
+        code: {coding: [{system: <snomed>, code: "75498004"}], text: Acute bacterial sinusitis}
+        onsetDateTime: <today-11>
