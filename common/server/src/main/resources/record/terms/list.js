@@ -13,7 +13,7 @@ export const codeLabel = ({ system, code }) => `${systemName(system)} ${code}`;
 export class SuggestionList {
   /** A press on the list must not take the focus from the input, which would close the list before the click. */
   element = el('ul', {
-    id: `terms-${crypto.randomUUID()}`, class: 'term-list', role: 'listbox', 'aria-label': words.suggestions, hidden: true,
+    id: `terms-${crypto.randomUUID()}`, class: 'term-list', role: 'listbox', 'aria-label': words.suggestions, tabindex: '-1', hidden: true,
     onmousedown: (/** @type {Event} */ event) => event.preventDefault(),
   });
 
@@ -49,7 +49,6 @@ export class SuggestionList {
     this.announcement.textContent = this.isOpen ? words.found(terms.length) : '';
     this.#input.setAttribute('aria-expanded', String(this.isOpen));
     this.#highlight(-1);
-    if (this.isOpen) this.element.scrollIntoView({ block: 'nearest' });
   }
 
   /**

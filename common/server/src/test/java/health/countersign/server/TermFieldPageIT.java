@@ -63,6 +63,7 @@ class TermFieldPageIT extends MemberApiTestBase {
         assertThat(options())
                 .hasText(new String[] {"Meningitis <b> SNOMED CT 7180009", MENIERE + " SNOMED CT " + CODE});
         assertThat(field("code")).isEmpty();
+        assertThat(field("name")).isInViewport();
         checkPage();
         field("name").press("Escape");
         assertThat(options()).hasCount(0);
