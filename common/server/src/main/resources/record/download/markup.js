@@ -46,7 +46,8 @@ footer { margin-top: 1.5rem; padding-top: 0.5rem; border-top: 1px solid #b9c8c9;
 table { width: 100%; border-collapse: collapse; table-layout: fixed; font-size: 0.95rem; }
 th, td { padding: 0.3rem 0.6rem 0.3rem 0; border-top: 1px solid #dbe4e4; text-align: start; vertical-align: top; }
 thead th { border: 0; }
-th:first-child { width: 34%; }
+th:first-child { width: 30%; }
+thead th:last-child { width: 25%; }
 tbody th { font-weight: 600; }
 .column { display: none; }
 @media screen and (max-width: 36rem) {

@@ -24,8 +24,11 @@ const QUESTIONNAIRES = ['survey', 'social-history'];
 /** The names of SNOMED CT concepts end with their place in its hierarchy, which means nothing to a patient. */
 const SEMANTIC_TAG = / \((disorder|finding|situation|procedure|substance|organism|physical object|morphologic abnormality|regime\/therapy|person|product)\)/g;
 
+/** The names of LOINC tests have the kind of quantity in brackets. The unit of the value says the same. */
+const LOINC_PROPERTY = / \[(?:(?:Mass|Moles|#|Units|Enzymatic activity|Volume Rate)\/\w+|Entitic \w+|Volume Fraction|Ratio|Presence)\]/g;
+
 /** @type {(text: string) => string} */
-export const plain = (text) => text.replace(SEMANTIC_TAG, '');
+export const plain = (text) => text.replace(SEMANTIC_TAG, '').replace(LOINC_PROPERTY, '');
 
 /** @type {(entry: Entry, view: View) => string[]} */
 const qualifiers = (entry, { record }) => distinct([...record.read(entry).labels, confidentiality(entry.resource) && words.confidential, entry.awaiting && words.pending]);

@@ -1,6 +1,7 @@
 // Builds the summary that a patient can read: one HTML file without scripts, which opens in any browser.
 
-import { alertGroups, currentAllergies } from '../chart/alerts.js';
+import { alertGroups, currentAllergies, differingValues } from '../chart/alerts.js';
+import { GAP_FLAG } from '../chart/import-gaps.js';
 import { describeGaps } from '../chart/notices.js';
 import { upcoming } from '../chart/visits.js';
 import { confidentiality } from '../consent-terms.js';
@@ -29,8 +30,8 @@ import { words } from './readable-words.js';
  * @property {(view: View) => unknown[]} content has only empty values if there is nothing to list
  */
 
-/** These flags say nothing about the entries of the summary. */
-const IRRELEVANT_FLAGS = ['reader-only'];
+/** These flags hide no entry, or have a notice of their own. */
+const OTHER_FLAGS = ['reader-only', 'sharing-paused', 'link-contradictory', GAP_FLAG];
 
 /** @type {(text: string) => unknown} */
 const notice = (text) => tag('p.notice', text);
@@ -99,16 +100,29 @@ function section({ name, types, content }, view, isPartial) {
     readable.length < types.length ? notice(readable.length > 0 ? words.partlyReadable : words.notReadable) : parts.length === 0 && empty);
 }
 
+/**
+ * Returns the reasons why entries may be missing. The title of an entry that was not stored may be confidential, and is left out.
+ *
+ * @param {View} view
+ */
+function gapReasons({ record, isLimited }) {
+  /** @type {string[]} */
+  const codes = record.flags.filter((/** @type {{transaction?: string}} */ flag) => !flag.transaction).map((/** @type {{code: string}} */ flag) => flag.code);
+  return distinct([...describeGaps([...codes.filter((code) => !OTHER_FLAGS.includes(code)), ...isLimited ? ['scope-limited'] : []]), codes.includes(GAP_FLAG) && words.notStored]);
+}
+
 /** @type {(view: View, restricted: boolean) => unknown[]} */
 function notices(view, restricted) {
   const { record } = view;
-  const gaps = record.flags.filter((/** @type {any} */ flag) => !flag.transaction && !IRRELEVANT_FLAGS.includes(flag.code)).map((/** @type {any} */ flag) => flag.code);
-  const reasons = describeGaps(distinct([view.isLimited && !gaps.includes('scope-limited') && 'scope-limited']).concat(gaps.filter((code) => code !== 'sharing-paused')));
-  const conflicts = /** @type {const} */ (['allergies', 'medications', 'problems', 'immunizations']).flatMap((name) => record.reconciled.lines(name))
-    .filter((each) => each.line?.conflicts.length && record.read(each).group !== 'past');
+  const reasons = gapReasons(view);
+  const conflicts = [
+    ...alertGroups(view).filter((entries) => entries[0].type === 'Observation' && differingValues(entries).length > 0).map(([newest]) => newest),
+    .../** @type {const} */ (['allergies', 'medications', 'problems', 'immunizations']).flatMap((name) => record.reconciled.lines(name))
+      .filter((each) => each.line?.conflicts.length && record.read(each).group !== 'past'),
+  ];
   return [
     reasons.length > 0 && notice(words.incomplete(reasons.join('; '))),
-    gaps.includes('sharing-paused') && notice(shared.paused),
+    record.cardsWithFlag('sharing-paused').length > 0 && notice(shared.paused),
     !record.isOnePerson && notice(shared.identityWarnings['link-contradictory']),
     conflicts.length > 0 && notice(words.disagreement(distinct(conflicts.map((each) => plain(record.title(each)))).join('; '))),
     record.unconfirmed.length > 0 && notice(words.pendingChanges),

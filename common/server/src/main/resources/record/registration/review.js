@@ -61,7 +61,7 @@ function candidateItem({ server, consortium }, { patient, reason, taken }, draft
 export class DuplicateReview {
   element = el('div', { class: 'duplicate-review fields', tabindex: '-1', role: 'group', 'aria-label': words.check, hidden: true });
 
-  backButton = button(words.back, () => this.#goBack(), { class: 'back', hidden: true });
+  backButton = button(words.back, () => this.#goBack(), { hidden: true });
 
   /** @type {Check | undefined} */
   #displayed;
@@ -159,7 +159,7 @@ export class DuplicateReview {
     });
     const isTaken = check.candidates.some((each) => each.taken.length > 0);
     if (isTaken && same.length === 0) return el('p', { class: 'notice dead-end' }, words.takenAdvice);
-    return el('fieldset', {}, el('legend', {}, words.question), same, isTaken ? quiet(words.takenAdvice)
+    return el('fieldset', {}, el('legend', {}, words.question), same.length > 0 ? same : el('p', {}, words.openIfSame), isTaken ? quiet(words.takenAdvice)
       : /** @type {const} */ (['different', 'unsure']).map((value) => option(value, [el('strong', {}, words.choices[value][0]), ' ', words.choices[value][1]])));
   }
 
