@@ -73,6 +73,7 @@ export function openCorrection(entry, view) {
   /** @type {(outcome: string, place: HTMLElement) => Promise<void>} */
   async function onOutcome(outcome, place) {
     if (outcome === 'pending' && (submitted.correctsLinked || submitted.decision)) place.append(notice(words.followUpSkipped));
+    if (outcome === 'refused' && changesIdentity(resource, draft(submitted))) place.append(el('p', {}, words.refusalAdvice));
     if (outcome !== 'committed') return;
     if (submitted.correctsLinked) await correctLinked(view, entry, submitted, place);
     await review.recordDecision(entry.card, submitted, place);

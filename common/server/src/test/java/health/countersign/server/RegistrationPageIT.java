@@ -180,6 +180,7 @@ class RegistrationPageIT extends MemberApiTestBase {
         dialog().getByLabel("Typing error").check();
         save();
         assertThat(dialog().locator(".outcome")).containsText("this Patient is a different person");
+        assertThat(dialog().locator(".outcome")).containsText("check that you opened the right record");
 
         beginCorrection(card, Map.of("phone", "555-0101"));
         commit(HOST, card, stored.put("gender", "female"));
@@ -191,8 +192,8 @@ class RegistrationPageIT extends MemberApiTestBase {
 
     @Test
     void correctionThatRevealsADuplicateLinksItAndLaterReachesBothCards() {
-        String other = register(CLINIC, person("Villanueva", "Rosa", "1949-03-28"));
-        String card = register(HOST, person("Villanueva", "Rosa", "1994-07-11"));
+        String other = register(CLINIC, withNumber(person("Villanueva", "Rosa", "1949-03-28"), "urn:example:clinic"));
+        String card = register(HOST, withNumber(person("Villanueva", "Rosa", "1994-07-11"), MRN));
         beginCorrection(card, Map.of("birthDate", "1949-03-28"));
         save();
         dialog().getByLabel("Same person as Rosa Villanueva").check();
@@ -245,6 +246,10 @@ class RegistrationPageIT extends MemberApiTestBase {
                 family,
                 given,
                 birthDate);
+    }
+
+    private static JsonObject withNumber(JsonObject person, String system) {
+        return person.put("identifier", List.of(JsonObject.of("system", system, "value", person.getString("id"))));
     }
 
     private static String register(String author, JsonObject person) {
