@@ -142,7 +142,7 @@ function validValues(form, check) {
  * Opens a form that submits one change. The form keeps its input if the change is refused, and opens again if the user
  * had closed it by then. Closing the form after a submission refreshes the record.
  *
- * @param {import('./view.js').View} view
+ * @param {Pick<import('./view.js').View, 'server' | 'consortium' | 'refresh'>} view
  * @param {object} options
  * @param {string} options.title
  * @param {unknown} options.fields
@@ -150,7 +150,8 @@ function validValues(form, check) {
  * @param {(values: Record<string, string>) => Record<string, string | false>} [options.check] returns a message for each invalid field
  * @param {() => boolean} [options.isEdited] returns whether closing the form would discard work that is not in a text area
  * @param {string} [options.submit] the label of the submit button
- * @param {import('./clinical-warnings/review.js').WarningReview} [options.review] shows clinical warnings before the change is sent
+ * @param {Pick<import('./clinical-warnings/review.js').WarningReview, 'element' | 'backButton' | 'saveButton' | 'confirm'>} [options.review]
+ *     shows clinical warnings or possible duplicates before the change is sent
  * @param {() => void} [options.onSaved] is called once the change is pending or committed
  * @param {(outcome: 'committed' | 'pending' | 'refused', place: HTMLElement) => void} [options.onOutcome] may append to the displayed outcome
  */
@@ -199,7 +200,7 @@ export function changeDialog(view, { title, fields, prepare, check = () => ({}),
       [controls.disabled, save.disabled] = [current !== null, false];
       if (!box.open) document.body.appendChild(box).showModal();
     }
-    // The outcome is empty only if clinical warnings have interrupted the submission.
+    // The outcome is empty only if the review has interrupted the submission.
     if (place.hasChildNodes()) close.scrollIntoView({ block: 'nearest' });
     else review.element.focus();
   }
