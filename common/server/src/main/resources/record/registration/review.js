@@ -47,8 +47,7 @@ export const cardOf = async (server, patient) => (await server.ask(`/v1/proposal
 /** @type {(desk: Desk, candidate: Candidate, draft: Json) => HTMLElement} */
 function candidateItem({ server, consortium }, { patient, reason, taken }, draft) {
   const author = el('small', {});
-  // The signatures of a change are not patient data, so this request adds nothing to the access log.
-  server.ask(`/v1/proposals/${patient.meta.versionId}/signatures`).then((progress) => { author.textContent = shared.recordedBy(consortium.name(progress.author)); }, () => author.remove());
+  server.ask(`/v1/proposals/${patient.meta.versionId}`).then((report) => { author.textContent = shared.recordedBy(consortium.name(report.author)); }, () => author.remove());
   const rows = compare([draft, patient]).map(({ label, values, differs }) => el('tr', {}, el('th', { scope: 'row' }, label, differs && el('small', {}, shared.differs)),
     values.map((value) => el('td', {}, differs ? el('strong', {}, value) : value || '–'))));
   return el('li', { class: 'candidate' }, el('h4', {}, describe(patient), ' ', el('span', { class: 'label' }, words.reasons[reason])), author,
