@@ -60,7 +60,7 @@ function candidateItem({ server, consortium }, { patient, reason, taken }, draft
 export class DuplicateReview {
   element = el('div', { class: 'duplicate-review fields', tabindex: '-1', role: 'group', 'aria-label': words.check, hidden: true });
 
-  backButton = button(words.back, () => this.#goBack(), { hidden: true });
+  backButton = button(words.back, () => this.#goBack(), { class: 'edit-details', hidden: true });
 
   /** @type {Check | undefined} */
   #displayed;
@@ -95,8 +95,8 @@ export class DuplicateReview {
     if (!check || !(this.saveButton.hidden || this.#hasNews(check))) return true;
     status.replaceChildren();
     this.#displayed = check;
-    this.#show(el('h3', {}, check.candidates.length > 0 ? words.candidates(check.candidates.length) : words.check), quiet(words.notSavedYet), this.#gapNotice(check),
-      check.candidates.length > 0 && [el('ul', {}, check.candidates.map((each) => candidateItem(this.#desk, each, draft))), this.#choices(check, draft)]);
+    this.#show(el('h3', {}, check.candidates.length > 0 ? words.candidates(check.candidates.length) : words.check), this.#gapNotice(check),
+      check.candidates.length > 0 && [quiet(words.notSavedYet), el('ul', {}, check.candidates.map((each) => candidateItem(this.#desk, each, draft))), this.#choices(check, draft)]);
     return false;
   }
 
@@ -172,8 +172,6 @@ export class DuplicateReview {
   }
 
   #goBack() {
-    // While a change is under way or its outcome is unknown, the form is locked.
-    if (this.element.closest('fieldset').disabled) return;
     this.#displayed = undefined;
     this.#show();
     this.#fields.querySelector('input')?.focus();
