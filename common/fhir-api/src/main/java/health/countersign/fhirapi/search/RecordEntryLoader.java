@@ -41,17 +41,26 @@ public final class RecordEntryLoader {
 
     /** Returns the allowed committed entries of a resource type. */
     public List<RecordEntry<CurrentResourceVersion>> entriesOf(String type) {
-        return byType.computeIfAbsent(
-                type,
-                any -> record.find(type).stream()
-                        .filter(isAllowed)
-                        .map(this::load)
-                        .toList());
+        return byType.computeIfAbsent(type, this::loadAll);
+    }
+
+    private List<RecordEntry<CurrentResourceVersion>> loadAll(String type) {
+        Map<CardId, Map<CurrentResourceVersion.Version, ResourceRepository.Content>> contents = new HashMap<>();
+        return record.find(type).stream()
+                .filter(isAllowed)
+                .map(entry -> toEntry(
+                        entry,
+                        contents.computeIfAbsent(entry.card(), card -> record.resources().contents(card, type))
+                                .get(entry.version())))
+                .toList();
     }
 
     /** Loads one version of an entry, without checking that it is allowed. */
     public RecordEntry<CurrentResourceVersion> load(CurrentResourceVersion entry) {
-        ResourceRepository.Content content = record.resources().content(entry);
+        return toEntry(entry, record.resources().content(entry));
+    }
+
+    private RecordEntry<CurrentResourceVersion> toEntry(CurrentResourceVersion entry, ResourceRepository.Content content) {
         ReadingContext onCard = context.withResolver(
                 reference -> resolve(entry.card(), reference.path("reference").asText()));
         return new RecordEntry<>(

@@ -29,6 +29,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -163,7 +164,10 @@ public record SearchWarningFinder(
         } else {
             types.stream()
                     .filter(ResourceSectionTable.r4()::supports)
-                    .forEach(type -> collectForCards(collector, cards, type));
+                    .collect(Collectors.groupingBy(
+                            (String type) -> ResourceSectionTable.r4().sectionOf(type), TreeMap::new, Collectors.toList()))
+                    .forEach((section, own) -> collectForCards(
+                            collector, cards, section, change -> own.stream().anyMatch(change::mayHaveType)));
         }
         collectIdentity(collector, cards);
         return Stream.concat(collector.toWarnings(visibility).stream(), importGaps(cards, types))

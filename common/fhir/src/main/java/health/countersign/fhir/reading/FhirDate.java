@@ -9,7 +9,6 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +21,7 @@ import java.util.regex.Pattern;
  */
 record FhirDate(LocalDateTime recorded, ChronoUnit precision, Optional<ZoneOffset> offset) {
     private static final Pattern SYNTAX = Pattern.compile("(\\d{4})(?:-(\\d\\d)(?:-(\\d\\d)"
-            + "(?:T(\\d\\d:\\d\\d)(?::(\\d\\d)(\\.\\d{1,3})?\\d*)?(Z|[+-]\\d\\d:\\d\\d)?)?)?)?");
+            + "(?:T(\\d\\d):(\\d\\d)(?::(\\d\\d)(?:\\.(\\d{1,3}))?\\d*)?(Z|[+-]\\d\\d:\\d\\d)?)?)?)?");
     private static final DateTimeFormatter YEAR = DateTimeFormatter.ofPattern("uuuu", Locale.US);
     private static final DateTimeFormatter MONTH = DateTimeFormatter.ofPattern("MMMM u", Locale.US);
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMM d, u", Locale.US);
@@ -33,23 +32,27 @@ record FhirDate(LocalDateTime recorded, ChronoUnit precision, Optional<ZoneOffse
         if (!parts.matches()) {
             return Optional.empty();
         }
-        // java.time does not parse leap seconds.
-        String seconds = part(parts, 5, "00").replace("60", "59") + part(parts, 6, "");
-        String complete = "%s-%s-%sT%s:%s"
-                .formatted(
-                        parts.group(1), part(parts, 2, "01"), part(parts, 3, "01"), part(parts, 4, "00:00"), seconds);
+        // java.time has no leap seconds.
+        int seconds = number(parts, 6, 0);
+        int millis = parts.group(7) == null ? 0 : Integer.parseInt((parts.group(7) + "00").substring(0, 3));
         try {
+            LocalDateTime recorded = LocalDateTime.of(
+                    number(parts, 1, 0),
+                    number(parts, 2, 1),
+                    number(parts, 3, 1),
+                    number(parts, 4, 0),
+                    number(parts, 5, 0),
+                    seconds == 60 ? 59 : seconds,
+                    millis * 1_000_000);
             return Optional.of(new FhirDate(
-                    LocalDateTime.parse(complete),
-                    precisionOf(parts),
-                    Optional.ofNullable(parts.group(7)).map(ZoneOffset::of)));
+                    recorded, precisionOf(parts), Optional.ofNullable(parts.group(8)).map(ZoneOffset::of)));
         } catch (DateTimeException impossible) {
             return Optional.empty();
         }
     }
 
-    private static String part(Matcher parts, int group, String fallback) {
-        return Objects.requireNonNullElse(parts.group(group), fallback);
+    private static int number(Matcher parts, int group, int fallback) {
+        return parts.group(group) == null ? fallback : Integer.parseInt(parts.group(group));
     }
 
     private static ChronoUnit precisionOf(Matcher parts) {

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -89,23 +91,29 @@ public final class FhirJson {
     /** Returns the items of a list, or a single value as a list. */
     public static List<JsonNode> many(JsonNode node, String... path) {
         JsonNode found = at(node, path);
-        return (found.isArray() ? found.valueStream() : Stream.of(found))
-                .filter(FhirJson::has)
-                .toList();
+        if (!found.isArray()) {
+            return has(found) ? List.of(found) : List.of();
+        }
+        return found.valueStream().filter(FhirJson::has).toList();
     }
 
     /** Returns the values that several elements have for a child element. */
     static List<JsonNode> flatten(List<JsonNode> elements, String name) {
-        return elements.stream().flatMap(each -> many(each, name).stream()).toList();
+        List<JsonNode> values = new ArrayList<>();
+        elements.forEach(each -> values.addAll(many(each, name)));
+        return Collections.unmodifiableList(values);
     }
 
     /** Returns the first element that is present, or a missing node. Each pointer is relative to the holder. */
     static JsonNode firstPresent(JsonNode holder, String... pointers) {
-        return Stream.of(pointers)
-                .map(pointer -> holder.at("/" + pointer))
-                .filter(FhirJson::has)
-                .findFirst()
-                .orElse(MissingNode.getInstance());
+        for (String pointer : pointers) {
+            // Most pointers are plain names, which need not be compiled.
+            JsonNode found = pointer.contains("/") || holder.isArray() ? holder.at("/" + pointer) : holder.path(pointer);
+            if (has(found)) {
+                return found;
+            }
+        }
+        return MissingNode.getInstance();
     }
 
     static JsonNode first(Stream<JsonNode> elements) {
@@ -114,7 +122,11 @@ public final class FhirJson {
 
     /** Returns the first extension with a URL, or a missing node. */
     public static JsonNode extension(JsonNode holder, String url) {
-        return first(many(holder, "extension").stream()
-                .filter(each -> text(each, "url").equals(url)));
+        for (JsonNode each : many(holder, "extension")) {
+            if (text(each, "url").equals(url)) {
+                return each;
+            }
+        }
+        return MissingNode.getInstance();
     }
 }

@@ -1,5 +1,7 @@
 package health.countersign.fhir.reading;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -10,7 +12,14 @@ public final class Texts {
 
     /** Formats each item, and drops the empty results. */
     public static <T> List<String> texts(List<T> items, Function<T, String> format) {
-        return items.stream().map(format).filter(each -> !each.isEmpty()).toList();
+        List<String> texts = new ArrayList<>(items.size());
+        for (T item : items) {
+            String text = format.apply(item);
+            if (!text.isEmpty()) {
+                texts.add(text);
+            }
+        }
+        return Collections.unmodifiableList(texts);
     }
 
     public static String join(String separator, String... parts) {
@@ -38,7 +47,12 @@ public final class Texts {
     }
 
     public static String firstOf(List<String> alternatives) {
-        return alternatives.stream().filter(each -> !each.isEmpty()).findFirst().orElse("");
+        for (String each : alternatives) {
+            if (!each.isEmpty()) {
+                return each;
+            }
+        }
+        return "";
     }
 
     public static String prefixed(String prefix, String text) {

@@ -360,6 +360,22 @@ public record ResourceRepository(SqlSession session) {
                 .orElseThrow();
     }
 
+    /** Returns the contents of all current versions of one type on a card, with a single query. */
+    public Map<Version, Content> contents(CardId card, String type) {
+        return session.map(
+                "SELECT r.ord, r.place, p.change_id, r.changed, p.author, e.body"
+                        + " FROM resources r CROSS JOIN entries e CROSS JOIN proposals p"
+                        + " WHERE r.card = ? AND r.type = ? AND e.ord = r.ord AND e.place = r.place AND p.ord = r.ord",
+                row -> new Version(row.getLong(1), row.getInt(2)),
+                row -> new Content(
+                        new ChangeId(row.getString(3)),
+                        row.getLong(4),
+                        new OrganizationId(row.getString(5)),
+                        StoredBodyCodec.decode(row.getBytes(6))),
+                card.value(),
+                type);
+    }
+
     /** Returns the change that created this version. */
     public ChangeId change(CurrentResourceVersion resource) {
         return session.one(
