@@ -7,6 +7,7 @@ const en = {
   /** The key is a warning's kind, optionally followed by a slash and its reason. */
   headings: {
     allergy: 'Recorded allergy',
+    'allergy/related-substance': 'Recorded allergy to another form of this drug',
     'allergy/related-class': 'Recorded allergy to a related drug class',
     'duplicate-medication': 'Substance is already current',
     'duplicate-medication/possibly-current': 'Substance may still be current',
@@ -44,6 +45,7 @@ const de = {
   title: 'Klinische Warnungen',
   headings: {
     allergy: 'Dokumentierte Allergie',
+    'allergy/related-substance': 'Dokumentierte Allergie gegen eine andere Form dieses Wirkstoffs',
     'allergy/related-class': 'Dokumentierte Allergie gegen eine verwandte Wirkstoffklasse',
     'duplicate-medication': 'Wirkstoff wird bereits angewendet',
     'duplicate-medication/possibly-current': 'Wirkstoff wird möglicherweise noch angewendet',

@@ -6,6 +6,7 @@ import health.countersign.fhirapi.response.OperationOutcomeFormatter;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
+import health.countersign.ledger.NativeCryptoProviderLoader;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.readmodel.ReadModelReadiness;
@@ -82,7 +83,7 @@ public final class MemberVerticle extends VerticleBase {
         return vertx.executeBlocking(this::open)
                 .compose(self -> Authenticator.open(vertx, settings.auth(), platform.clock())
                         .compose(authenticator -> CdsClientAuthenticator.open(
-                                        vertx, settings.cdsHooks(), self.id(), platform.clock())
+                                        vertx, settings.cdsHooks(), self.id(), platform.clock(), NativeCryptoProviderLoader.of("Signature", "SHA384withECDSA"))
                                 .compose(cdsClients -> serve(createMember(self), authenticator, cdsClients)))
                         .compose(v -> createTopics(self.document().lanes())))
                 .compose(v -> member.start());

@@ -54,7 +54,7 @@ record HookService(LocalMember self, WarningService warnings, CdsHooksSettings s
         Optional<CardId> card = identify(access, request.patient());
         if (card.isEmpty()) {
             List<CdsCard> cards = new ArrayList<>(List.of(UNIDENTIFIED));
-            cards.addAll(OrderCardBuilder.checkWithoutRecord(request, access.now()));
+            cards.addAll(OrderCardBuilder.checkWithoutRecord(request, warnings, access.now()));
             return new Outcome(render(cards, Optional.empty()), List.of());
         }
         RecordChecker checker = warnings.open(access, card.get(), isBehind);

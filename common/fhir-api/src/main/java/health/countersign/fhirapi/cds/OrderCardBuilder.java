@@ -3,26 +3,22 @@ package health.countersign.fhirapi.cds;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reconcile.Reconciler;
 import health.countersign.fhir.reconcile.RecordEntry;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhir.warning.ClinicalWarning;
-import health.countersign.fhir.warning.Draft;
-import health.countersign.fhir.warning.SubstanceCatalog;
-import health.countersign.fhir.warning.WarningEvaluator;
+import health.countersign.fhir.warning.Evidence;
 import health.countersign.fhir.warning.WarningKind;
 import health.countersign.fhirapi.warning.RecordChecker;
+import health.countersign.fhirapi.warning.WarningService;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Builds the cards of {@code order-select} and {@code order-sign}: one for each distinct clinical warning. */
 final class OrderCardBuilder {
-    private static final SubstanceCatalog SUBSTANCES = SubstanceCatalog.builtIn();
-
     private OrderCardBuilder() {}
 
     /** Checks the orders against a patient's record. */
@@ -35,22 +31,17 @@ final class OrderCardBuilder {
                 request,
                 checker.checkExternal(
                         drafts,
-                        reference -> request.resolve(reference).or(() -> own.find(HookRequest.relative(reference)))));
+                        reference -> request.resolve(reference).or(() -> own.find(HookRequest.relative(reference)))),
+ checker::isPending);
     }
 
     /** Returns the cards that need no record, such as those for an impossible quantity. */
-    static List<CdsCard> checkWithoutRecord(HookRequest request, Instant now) {
+    static List<CdsCard> checkWithoutRecord(HookRequest request, WarningService warnings, Instant now) {
         ReadingContext context = ReadingContext.of(Clock.fixed(now, ZoneOffset.UTC))
                 .withPatient(request.patient())
                 .withResolver(
                         reference -> request.resolve(reference.path("reference").asText()));
-        Function<String, List<RecordEntry<Void>>> nothing = type -> List.of();
-        WarningEvaluator<Void> evaluator = new WarningEvaluator<>(
-                new Reconciler<>(nothing, true, context.zone()), nothing, true, member -> member, SUBSTANCES);
-        List<Draft> drafts = request.orders().stream()
-                .map(order -> new Draft(order, context))
-                .toList();
-        return cards(request, evaluator.check(drafts)).stream()
+        return cards(request, warnings.checkWithoutRecord(request.orders(), context), entry -> false).stream()
                 .filter(card -> !card.topic().equals(WarningKind.NOT_CHECKED.code()))
                 .toList();
     }
@@ -60,20 +51,21 @@ final class OrderCardBuilder {
         return order.deepCopy().put("id", UUID.randomUUID().toString());
     }
 
-    private static <T> List<CdsCard> cards(HookRequest request, List<List<ClinicalWarning<T>>> byOrder) {
+    private static <T> List<CdsCard> cards(HookRequest request, List<List<ClinicalWarning<T>>> byOrder, Predicate<RecordEntry<T>> isPending) {
         return byOrder.stream()
                 .skip(request.firstSelected())
                 .flatMap(List::stream)
-                .map(OrderCardBuilder::card)
+                .map(warning -> card(warning, warning.evidence().stream().map(Evidence::entry).anyMatch(isPending)))
                 .distinct()
                 .toList();
     }
 
-    private static CdsCard card(ClinicalWarning<?> warning) {
+    private static CdsCard card(ClinicalWarning<?> warning, boolean isPending) {
         boolean isRestricted = warning.evidence().stream()
                 .anyMatch(each ->
                         ConfidentialityCodes.ofResource(each.entry().resource()).isPresent());
-        String detail = warning.detail() + (isRestricted ? "\nThis warning rests on a restricted entry." : "");
+        String detail = warning.detail() + (isRestricted ? "\nThis warning rests on a restricted entry." : "")
+ + (isPending ? "\nThis warning rests on an entry that is not yet countersigned." : "");
         return new CdsCard(warning.kind().code(), warning.level(), warning.summary(), Markdown.paragraphs(detail));
     }
 }

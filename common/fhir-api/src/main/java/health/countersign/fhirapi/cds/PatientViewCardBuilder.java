@@ -7,6 +7,7 @@ import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.Reading;
 import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.reading.Severity;
+import health.countersign.fhir.reading.Texts;
 import health.countersign.fhir.reconcile.Line;
 import health.countersign.fhir.reconcile.Reconciler;
 import health.countersign.fhir.reconcile.RecordEntry;
@@ -39,6 +40,7 @@ final class PatientViewCardBuilder {
     /** The age up to which a critical result is shown. */
     private static final Duration RECENT = Duration.ofDays(90);
 
+    private static final String PENDING = "not yet countersigned";
     private static final String OBSERVATION = "Observation";
     private static final List<String> ALERT_TYPES =
             List.of("Flag", "Consent", "Condition", "ServiceRequest", OBSERVATION);
@@ -148,11 +150,13 @@ final class PatientViewCardBuilder {
     }
 
     /** Names as many facts as fit. A fact is never cut, because its labels can change the meaning of its title. */
-    private static String summary(String heading, List<Fact> facts) {
+    private String summary(String heading, List<Fact> facts) {
         String summary = heading + ": " + facts.size();
         List<String> names = new ArrayList<>();
         for (Fact fact : facts) {
-            List<String> labels = fact.reading().labels();
+            List<String> labels = Texts.concat(
+                    fact.reading().labels(),
+                    fact.entries().stream().allMatch(checker::isPending) ? List.of(PENDING) : List.of());
             names.add(fact.reading().title() + (labels.isEmpty() ? "" : " (" + String.join(", ", labels) + ")"));
             int rest = facts.size() - names.size();
             String longer = Markdown.oneLine(
@@ -183,6 +187,7 @@ final class PatientViewCardBuilder {
         String date = ClinicalTime.dateOf(entry.resource());
         return checker.reconciler().sourceOf(entry).describe(record.nameOf(new OrganizationId(entry.author())))
                 + (date.isEmpty() ? "" : ", " + ClinicalTime.formatDay(date))
+                + (checker.isPending(entry) ? " (" + PENDING + ")" : "")
                 + (ConfidentialityCodes.ofResource(entry.resource()).isPresent() ? " (restricted entry)" : "");
     }
 

@@ -19,6 +19,7 @@ import health.countersign.fhirapi.search.RecordSubject;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,7 @@ public final class RecordChecker {
     private final RecordEntryLoader loader;
     private final Reconciler<CurrentResourceVersion> reconciler;
     private final Map<String, List<RecordEntry<CurrentResourceVersion>>> byType = new HashMap<>();
+    private final Set<CurrentResourceVersion.Version> pending = new HashSet<>();
 
     /**
      * The warnings of a whole record.
@@ -111,8 +113,15 @@ public final class RecordChecker {
                         .toList());
     }
 
+    /** Returns whether an entry of {@link #entriesOf} is proposed, and not yet committed. */
+    public boolean isPending(RecordEntry<CurrentResourceVersion> entry) {
+        return pending.contains(entry.item().version());
+    }
+
     private Stream<RecordEntry<CurrentResourceVersion>> pendingAllergies() {
-        return record.findUndecided(ALLERGY).stream()
+        List<CurrentResourceVersion> proposed = record.findUndecided(ALLERGY);
+        proposed.forEach(entry -> pending.add(entry.version()));
+        return proposed.stream()
                 .filter(this::isAllowed)
                 .map(loader::load)
                 .filter(entry ->
@@ -146,8 +155,9 @@ public final class RecordChecker {
                         .flatMap(resolver));
         Set<String> types =
                 drafts.stream().flatMap(draft -> evidenceTypes(draft).stream()).collect(Collectors.toSet());
+        String author = record.access().caller().organization().value();
         List<Draft> withContext =
-                drafts.stream().map(draft -> new Draft(draft, resolving)).toList();
+                drafts.stream().map(draft -> new Draft(draft, resolving, author)).toList();
         return evaluator(types).check(withContext).stream()
                 .map(RecordChecker::withoutFalseAbsence)
                 .toList();

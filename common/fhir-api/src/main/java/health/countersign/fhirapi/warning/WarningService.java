@@ -1,15 +1,25 @@
 package health.countersign.fhirapi.warning;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.fhir.reading.ReadingContext;
+import health.countersign.fhir.reconcile.Reconciler;
+import health.countersign.fhir.reconcile.RecordEntry;
+import health.countersign.fhir.warning.ClinicalWarning;
+import health.countersign.fhir.warning.Draft;
 import health.countersign.fhir.warning.SubstanceCatalog;
+import health.countersign.fhir.warning.WarningEvaluator;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.store.entry.CurrentResourceVersion;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Computes clinical warnings from the record that a caller may read. It audits nothing, so record the read on {@link
@@ -53,6 +63,19 @@ public final class WarningService {
     /** Opens a record without its restricted entries, for warnings that the caller stores or passes on. */
     public RecordChecker openUnrestricted(ResourceAccessPolicy access, CardId card, boolean isBehind) {
         return new RecordChecker(record(access, card, isBehind), substances, false);
+    }
+
+    /**
+     * Returns the warnings of each draft that need no record, such as those for an impossible quantity.
+     *
+     * @param context has the patient, and resolves the references of the drafts
+     */
+    public List<List<ClinicalWarning<CurrentResourceVersion>>> checkWithoutRecord(
+            List<? extends JsonNode> drafts, ReadingContext context) {
+        Function<String, List<RecordEntry<CurrentResourceVersion>>> nothing = type -> List.of();
+        return new WarningEvaluator<>(
+                        new Reconciler<>(nothing, true, context.zone()), nothing, true, member -> member, substances)
+                .check(drafts.stream().map(draft -> new Draft(draft, context, self.id().value())).toList());
     }
 
     private MedicalRecordReader record(ResourceAccessPolicy access, CardId card, boolean isBehind) {

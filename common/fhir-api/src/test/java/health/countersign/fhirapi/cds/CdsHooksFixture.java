@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.warning.WarningService;
+import health.countersign.ledger.NativeCryptoProviderLoader;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.api.SharedApiDependencies;
@@ -30,9 +31,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +57,7 @@ abstract class CdsHooksFixture extends InMemoryConsortiumTestBase {
 
     CdsClientFixture ehr;
     CardId card;
+    Optional<Path> rxNorm = Optional.empty();
 
     private final Vertx vertx = Vertx.vertx();
     private String baseUrl;
@@ -80,11 +84,13 @@ abstract class CdsHooksFixture extends InMemoryConsortiumTestBase {
                 node.self(), store, null, null, clock, null, null, new AccessAuditor(store, clock), PrivacyMode.STRICT);
         CdsHooksSettings settings = ehr.settings(Map.of("scopes", List.of(scopes)));
         CdsClientAuthenticator clients = CdsClientAuthenticator.open(
-                        vertx, settings, node.self().id(), clock)
+                        vertx, settings, node.self().id(), clock, NativeCryptoProviderLoader.of("Signature", "SHA384withECDSA"))
                 .await();
         HttpSettings http = Settings.of(HttpSettings.class, Map.of("host", "127.0.0.1", "port", 0));
         Router router = HttpServerFactory.router(vertx, http);
-        new CdsHooksApi(member, new WarningService(node.self()), clients).mount(router, RoutingContext::next);
+        WarningService warnings = new WarningService(node.self());
+        warnings.start(vertx, rxNorm).await();
+        new CdsHooksApi(member, warnings, clients).mount(router, RoutingContext::next);
         baseUrl = "http://127.0.0.1:"
                 + HttpServerFactory.serve(vertx, router, http).await().actualPort();
     }

@@ -8,6 +8,7 @@ import ca.uhn.hapi.fhir.cdshooks.api.json.CdsServicesJson;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
@@ -18,12 +19,14 @@ import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.platform.auth.CdsClientFixture;
 import health.countersign.store.audit.AuditLogTable;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,46 @@ class CdsHooksTest extends CdsHooksFixture {
                 .doesNotContain("[Call]", "<b>", "Latex");
         assertThat(cards.get(1).getLinks().get(0).getUrl())
                 .isEqualTo(CdsClientFixture.PUBLIC_URL + "/record/?card=" + card.value());
+    }
+
+    @Test
+    void aSignatureOfOtherClaimsOrOfZerosIsRejected() {
+        String[] first = ehr.jwt("/cds-services").split("\\.", -1);
+        String signed = first[0] + "." + first[1] + ".";
+
+        for (String signature : List.of(ehr.jwt("/cds-services").split("\\.", -1)[2], "A".repeat(128))) {
+            assertThat(send("GET", "/cds-services", signed + signature, "").statusCode()).isEqualTo(401);
+        }
+        assertThat(send("GET", "/cds-services", signed + first[2], "").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aPendingAllergyIsMarkedUntilItIsCommitted() {
+        String fields = (PENICILLIN + ",'patient':{'reference':'Patient/p1'}").replace('\'', '"');
+        ProposalSubmitted pending =
+                consortium.propose(A, InMemoryConsortium.change(card, InMemoryConsortium.entry(ALLERGY, "a", fields)));
+        String mark = "not yet countersigned";
+
+        CdsServiceResponseCardJson allergies = cards(request(VIEW, IDENTIFIED)).get(0);
+        assertThat(List.of(allergies.getSummary(), allergies.getDetail(), text(request(SIGN, IDENTIFIED, AMOXICILLIN))))
+                .allSatisfy(text -> assertThat(text).contains("Penicillin", mark));
+
+        consortium.commit(pending);
+        assertThat(text(request(VIEW, IDENTIFIED))).contains("Penicillin").doesNotContain(mark);
+    }
+
+    @Test
+    void theCheckForAnUnidentifiedPatientKnowsRxNorm() throws Exception {
+        Files.writeString(directory.resolve("RXNCONSO.RRF"), """
+                1|ENG||||||9|9|1||RXNORM|IN|1|amoxicillin||N|4096|
+                2|ENG||||||9|9|2||RXNORM|BN|2|Amoxil||N|4096|
+                """);
+        Files.writeString(directory.resolve("RXNREL.RRF"), "1||CUI|RO|2||CUI|tradename_of|9||RXNORM|||||4096|\n");
+        rxNorm = Optional.of(directory);
+        serve(B, "cards:read");
+        String brand = order("b", "'medicationCodeableConcept':{'text':'Amoxil'}");
+
+        assertThat(topics(request(SIGN, RIVERA, AMOXICILLIN, brand))).contains("duplicate-medication");
     }
 
     @Test

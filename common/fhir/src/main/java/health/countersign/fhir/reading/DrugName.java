@@ -35,7 +35,8 @@ public record DrugName(List<Part> parts, List<List<Part>> aliases) {
 
     /** Divides a name in lower case, such as "amoxicillin 875 mg / clavulanate 125 mg oral tablet [augmentin]". */
     public static DrugName parse(String name) {
-        String present = ABSENT_SUBSTANCE.matcher(name).replaceAll(" ");
+        // A strength is matched with RxNorm's abbreviation "actuat".
+        String present = ABSENT_SUBSTANCE.matcher(name).replaceAll(" ").replace("actuation", "actuat");
         String marked = RATIO.matcher(FactIdentity.STRENGTH.matcher(present).replaceAll(STRENGTH_MARK))
                 .replaceAll(STRENGTH_MARK);
         return new DrugName(

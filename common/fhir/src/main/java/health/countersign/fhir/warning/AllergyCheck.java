@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compares medications with the patient's allergies, and reports when that is not possible. */
@@ -18,6 +19,10 @@ final class AllergyCheck<T> {
     /** A shorter word of an unknown name, such as "PM", identifies no product. */
     private static final int MIN_WORD_LENGTH = 4;
 
+    /** The prefixes by which the name of an enantiomer, a metabolite or a prodrug is derived from another name. */
+    private static final Pattern DERIVATIVE = Pattern.compile("^(lisdex|dextro|dex|levo|lev|des|es|ar|fos|val)");
+
+    private final SubstanceCatalog catalog;
     private final WarningBuilder<T> builder;
     private final KeyIndex<Allergy<T>> index = new KeyIndex<>();
     private final List<Item<T>> drugAllergies;
@@ -33,6 +38,8 @@ final class AllergyCheck<T> {
         CLASS_MEMBER("same-class"),
         /** The allergy is to another member of the class. */
         SAME_CLASS("same-class"),
+        /** The allergy is to an enantiomer, a metabolite or a prodrug of the ingredient, or the reverse. */
+        RELATED_SUBSTANCE("related-substance"),
         RELATED_CLASS("related-class");
 
         private final String reason;
@@ -47,13 +54,14 @@ final class AllergyCheck<T> {
         Level level() {
             return switch (relation) {
                 case RELATED_CLASS -> allergy.isCritical() ? Level.WARNING : Level.INFO;
-                case SAME_CLASS -> allergy.isCritical() ? Level.CRITICAL : Level.WARNING;
+                case SAME_CLASS, RELATED_SUBSTANCE -> allergy.isCritical() ? Level.CRITICAL : Level.WARNING;
                 default -> Level.CRITICAL;
             };
         }
     }
 
     AllergyCheck(AllergyList<T> list, SubstanceCatalog catalog, WarningBuilder<T> builder) {
+        this.catalog = catalog;
         this.builder = builder;
         list.allergies().forEach(allergy -> index.add(keysOf(allergy.allergen()), allergy));
         this.drugAllergies = select(list, Allergy::mayBeToDrug);
@@ -71,7 +79,7 @@ final class AllergyCheck<T> {
 
     /** Returns one warning that lists all allergies that a medication matches. */
     Optional<ClinicalWarning<T>> check(Medication<T> medication) {
-        List<Match<T>> matches = findMatches(medication)
+        List<Match<T>> matches = findMatches(contentOf(medication))
                 .sorted(Comparator.comparing(Match<T>::level).thenComparing(Match::relation))
                 .toList();
         if (matches.isEmpty()) {
@@ -97,7 +105,7 @@ final class AllergyCheck<T> {
                             + " with these allergies:");
         }
         return noticeIfAny(
-                medication.substance().isRecognized() ? List.of() : drugAllergies,
+                medication.substance().isRecognized() ? allergiesToPartners(medication) : drugAllergies,
                 "substance-not-recognized",
                 "Allergy check not possible: " + item.shortTitle() + " is not recognized",
                 "The ingredients of " + item.title() + " are not all recognized, so the checks for allergies and"
@@ -112,14 +120,28 @@ final class AllergyCheck<T> {
                         builder.build(Finding.notChecked(Level.WARNING, reason, summary, explanation), allergies));
     }
 
-    private Stream<Match<T>> findMatches(Medication<T> medication) {
-        Substance content = Substance.union(
+    /** Returns the allergies that only a further ingredient of an unknown brand would match. */
+    private List<Item<T>> allergiesToPartners(Medication<T> medication) {
+        Set<Item<T>> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        findMatches(contentOf(medication)).forEach(match -> seen.add(match.allergy().item()));
+        return findMatches(catalog.possiblePartners(medication.substance()))
+                .map(match -> match.allergy().item())
+                .filter(seen::add)
+                .toList();
+    }
+
+    private static Substance contentOf(Medication<?> medication) {
+        return Substance.union(
                 List.of(medication.substance(), medication.excipients()),
                 medication.substance().isRecognized());
+    }
+
+    private Stream<Match<T>> findMatches(Substance content) {
         List<Match<T>> matches = new ArrayList<>();
         content.codes().forEach(code -> matches.addAll(find(code, Relation.SAME_CODE, "")));
         for (Ingredient ingredient : content.ingredients()) {
             matches.addAll(find(ingredient.key(), Relation.SAME_INGREDIENT, ingredient.name()));
+            matches.addAll(find(parentKey(ingredient), Relation.RELATED_SUBSTANCE, ingredient.name()));
             for (DrugClass each : ingredient.classes()) {
                 Relation relation = each.isFamily() ? Relation.RELATED_CLASS : Relation.SAME_CLASS;
                 matches.addAll(find(each.key(), Relation.CLASS_MEMBER, each.name()));
@@ -150,6 +172,8 @@ final class AllergyCheck<T> {
                     case SAME_INGREDIENT -> " contains " + match.shared() + ", to which an allergy is recorded.";
                     case CLASS_MEMBER -> " belongs to the " + match.shared() + ", to which an allergy is recorded.";
                     case SAME_CLASS -> " and a recorded allergen both belong to the " + match.shared() + ".";
+                    case RELATED_SUBSTANCE ->
+                        " contains " + match.shared() + ", which is a form of the same drug as a recorded allergen.";
                     case RELATED_CLASS ->
                         " and a recorded allergen belong to different classes of the " + match.shared()
                                 + ". A cross-reaction is uncommon, and depends on the side chain.";
@@ -157,6 +181,7 @@ final class AllergyCheck<T> {
         String verb =
                 switch (match.relation()) {
                     case SAME_CLASS -> " is in the same class";
+                    case RELATED_SUBSTANCE -> " is a related drug";
                     case RELATED_CLASS -> " is in a related class";
                     default -> " matches";
                 };
@@ -200,10 +225,16 @@ final class AllergyCheck<T> {
         List<String> keys = new ArrayList<>(allergen.codes());
         for (Ingredient ingredient : allergen.ingredients()) {
             keys.add(ingredient.key());
+            keys.add(parentKey(ingredient));
             ingredient.classes().forEach(each -> keys.add(memberKey(each)));
         }
         nameKeys(allergen).forEach(keys::add);
         return keys;
+    }
+
+    /** Returns a key that is equal for cetirizine and levocetirizine. */
+    private static String parentKey(Ingredient ingredient) {
+        return "form of " + DERIVATIVE.matcher(ingredient.key()).replaceFirst("");
     }
 
     private static String memberKey(DrugClass drugClass) {

@@ -8,5 +8,6 @@ import health.countersign.fhir.reading.ReadingContext;
  * that entry and is not compared with it.
  *
  * @param context resolves the references of the resource, and has the patient whose age selects the thresholds
+ * @param author the id of the member that would sign the resource
  */
-public record Draft(JsonNode resource, ReadingContext context) {}
+public record Draft(JsonNode resource, ReadingContext context, String author) {}

@@ -95,7 +95,7 @@ final class DuplicateMedicationCheck<T> {
     }
 
     private Finding describe(Medication<T> medication, Medication<T> other) {
-        Set<String> otherKeys = other.activeKeys();
+        Set<String> otherKeys = other.substance().activeKeys();
         String shared = firstOf(
                 join(
                         " and ",
@@ -132,7 +132,7 @@ final class DuplicateMedicationCheck<T> {
 
     private static List<String> keysOf(Medication<?> medication) {
         Substance substance = medication.substance();
-        Set<String> active = new TreeSet<>(medication.activeKeys());
+        Set<String> active = new TreeSet<>(medication.substance().activeKeys());
         boolean isFluid = substance.isRecognized() && active.isEmpty() && substance.has(Ingredient.Kind.FLUID);
         if (isFluid || medication.item().type().equals("Immunization")) {
             return List.of();

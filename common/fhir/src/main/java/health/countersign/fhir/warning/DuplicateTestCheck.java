@@ -8,6 +8,7 @@ import static health.countersign.fhir.reading.Texts.texts;
 import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.CodedName;
 import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reading.RecordedTime;
@@ -36,17 +37,30 @@ final class DuplicateTestCheck<T> {
     private final KeyIndex<PerformedTest<T>> performed = new KeyIndex<>();
     private final KeyIndex<Item<T>> drafts = new KeyIndex<>();
 
-    /** Creates the check from the stored results, and from the orders that are checked together. */
+    /** Creates the check for at least one order. Drafts are also compared with each other. */
     DuplicateTestCheck(Function<String, List<RecordEntry<T>>> loader, List<Item<T>> orders, WarningBuilder<T> builder) {
         this.builder = builder;
         Map<JsonNode, CodedName> names = new HashMap<>();
         Map<CodedName, List<String>> keys = new HashMap<>();
+        String firstDay = firstDayOf(orders);
         PerformedTest.TYPES.stream()
                 .flatMap(type -> loader.apply(type).stream())
+                .filter(entry -> ClinicalTime.dateOf(entry.resource()).compareTo(firstDay) >= 0)
                 .flatMap(entry -> PerformedTest.of(entry, names).stream())
                 .sorted(Comparator.comparing(PerformedTest<T>::instant).reversed())
                 .forEach(test -> performed.add(keys.computeIfAbsent(test.name(), DuplicateTestCheck::keysOf), test));
-        orders.forEach(order -> drafts.add(draftKeysOf(order), order));
+        orders.stream().filter(order -> order.stored().isEmpty()).forEach(order -> drafts.add(draftKeysOf(order), order));
+    }
+
+    /** Returns the earliest day on which a result can count for one of the orders. Most results are older. */
+    private static <T> String firstDayOf(List<Item<T>> orders) {
+        return orders.stream()
+                .map(order -> LocalDate.parse(todayOf(order).day())
+                        .minusDays(RetestIntervals.daysOf(CodedName.of(order.resource().path("code")))
+                                .orElse(RetestIntervals.DEFAULT_DAYS))
+                        .toString())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /**
@@ -126,13 +140,17 @@ final class DuplicateTestCheck<T> {
         return due.daysAfter(test.time()) <= days && test.time().daysAfter(today) <= 1;
     }
 
-    /** A routine test from an earlier day of the same stay is repeated on purpose. */
-    private static boolean isMonitoring(PerformedTest<?> test, Item<?> order) {
-        RecordEntry<?> result = test.entry();
-        return todayOf(order).isAfter(test.time())
-                && EntryKeys.overlap(
-                        EntryKeys.targets(order.resource(), order.context(), "encounter"),
-                        EntryKeys.targets(result.resource(), result.context(), "encounter"));
+    /**
+     * A routine test from an earlier day is repeated on purpose if the ordering organization did it, or if it belongs to
+     * the same stay. A result that the organization imported from a document was done elsewhere.
+     */
+    private boolean isMonitoring(PerformedTest<T> test, Item<T> order) {
+        RecordEntry<T> result = test.entry();
+        boolean isOwn = result.author().equals(order.author()) && !builder.record().sourceOf(result).isDocument();
+        boolean isSameStay = EntryKeys.overlap(
+                EntryKeys.targets(order.resource(), order.context(), "encounter"),
+                EntryKeys.targets(result.resource(), result.context(), "encounter"));
+        return todayOf(order).isAfter(test.time()) && (isOwn || isSameStay);
     }
 
     private static RecordedTime todayOf(Item<?> order) {

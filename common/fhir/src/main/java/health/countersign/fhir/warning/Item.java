@@ -16,14 +16,16 @@ import java.util.Optional;
 /**
  * A stored entry or a draft, with its reading.
  *
+ * @param author the id of the member that signed the entry, or would sign the draft
  * @param stored is empty for a draft
  */
-record Item<T>(JsonNode resource, ReadingContext context, Reading reading, Optional<RecordEntry<T>> stored) {
+record Item<T>(JsonNode resource, ReadingContext context, Reading reading, String author, Optional<RecordEntry<T>> stored) {
     static <T> Item<T> of(Draft draft) {
         return new Item<>(
                 draft.resource(),
                 draft.context(),
                 ResourceReader.read(draft.resource(), draft.context()),
+                draft.author(),
                 Optional.empty());
     }
 
@@ -32,7 +34,7 @@ record Item<T>(JsonNode resource, ReadingContext context, Reading reading, Optio
     }
 
     static <T> Item<T> of(RecordEntry<T> entry, Reading reading) {
-        return new Item<>(entry.resource(), entry.context(), reading, Optional.of(entry));
+        return new Item<>(entry.resource(), entry.context(), reading, entry.author(), Optional.of(entry));
     }
 
     /** Returns the members of a line that still count and are not past, each with the conflicts of the line. */

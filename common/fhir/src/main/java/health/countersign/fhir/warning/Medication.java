@@ -8,7 +8,6 @@ import health.countersign.fhir.reading.StatedSubstances;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * A medication entry or a vaccination, prepared for comparison.
@@ -68,15 +67,7 @@ record Medication<T>(
     boolean mayBeSameProduct(Medication<T> other) {
         return !substance.isRecognized()
                 || !other.substance.isRecognized()
-                || activeKeys().equals(other.activeKeys());
+                || substance.activeKeys().equals(other.substance.activeKeys());
     }
 
-    /** An ATC code repeats an ingredient that has a name, so it is left out. */
-    Set<String> activeKeys() {
-        return substance.ingredients().stream()
-                .filter(Ingredient::isActive)
-                .map(Ingredient::key)
-                .filter(key -> !key.startsWith("atc|"))
-                .collect(Collectors.toSet());
-    }
 }

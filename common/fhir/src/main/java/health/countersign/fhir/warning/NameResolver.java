@@ -9,6 +9,7 @@ import health.countersign.fhir.reading.DrugName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -24,6 +25,10 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
     private static final Pattern FORMULA_NUMBER = Pattern.compile("(acetaminophen|apap) ?(#|no\\.?) ?[234]\\b");
 
     private static final Pattern LEADING_NUMBER = Pattern.compile("^\\d[\\dx]*");
+    /** An interval or a count in an instruction, such as "q6h" or "x7", or the number of a US drug application. */
+    private static final Pattern NUMBERED_WORD = Pattern.compile("[qx]\\d+(h|hr|d|min)?|a?nda\\d+");
+
+    private static final Set<String> INDICATION_MARKS = Set.of("for", "prn", "needed", "bei", "gegen");
     private static final String ANTIBIOTIC = "antibiotic";
 
     /** The known and the unknown words of a text. */
@@ -41,11 +46,12 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
         Substance main = resolveParts(parsed.parts());
         List<Substance> aliases =
                 parsed.aliases().stream().map(this::resolveParts).toList();
+        // One ingredient does not explain a brand, which can be a combination, as in "Percocet (oxycodone)".
         boolean isExplainedByAlias = main.ingredients().isEmpty()
                 && main.names().size() <= 1
                 && aliases.stream()
                         .anyMatch(alias -> alias.isRecognized()
-                                && alias.ingredients().stream().anyMatch(Ingredient::isActive));
+                                && alias.activeKeys().size() > (main.names().isEmpty() ? 0 : 1));
         boolean mayHideDrug = FORMULA_NUMBER.matcher(name).find()
                 || (main.isOnlyFluid()
                         && aliases.stream().anyMatch(alias -> !alias.names().isEmpty()));
@@ -67,9 +73,11 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
         // Many of RxNorm's brands are ordinary words, which a dose form or an instruction can contain.
         Scan form = scan(part.formWords(), Map.of());
         List<Ingredient> found = concat(scan.ingredients(), form.ingredients());
-        if (!found.isEmpty() && found.stream().allMatch(each -> each.kind() == Ingredient.Kind.FLUID)) {
-            // The drug can follow its fluid, as in "saline 100 mL Zosyn".
-            scan.unknown().addAll(form.unknown());
+        boolean isFluid = !found.isEmpty() && found.stream().allMatch(each -> each.kind() == Ingredient.Kind.FLUID);
+        // A drug can follow the strength, as in "saline 100 mL Zosyn" and "lidocaine 1% Rocephin".
+        List<String> unexplained = isFluid ? form.unknown() : scan(beforeIndication(part.formWords()), Map.of()).unknown();
+        if (isFluid || (found.isEmpty() && scan.unknown().isEmpty())) {
+            scan.unknown().addAll(unexplained);
         }
         if (found.isEmpty() && part.words().stream().map(Spelling::fold).anyMatch(ANTIBIOTIC::equals)) {
             // Beside a class, the word adds nothing. Alone, it stands for an unknown drug.
@@ -84,7 +92,12 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
                 List.of(),
                 ingredients,
                 distinct(when(!isNamed, join(" ", scan.unknown()))),
-                scan.unknown().isEmpty());
+                scan.unknown().isEmpty() && unexplained.isEmpty());
+    }
+
+    /** Returns the words of an instruction without its indication, which can be any text, as in "for chest pain". */
+    private static List<String> beforeIndication(List<String> words) {
+        return words.stream().takeWhile(word -> !INDICATION_MARKS.contains(word)).toList();
     }
 
     private Scan scan(List<String> words, Map<String, List<Ingredient>> moreNames) {
@@ -120,7 +133,7 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
         // "24hr" is an amount, but "5FU" is a drug.
         String unit = LEADING_NUMBER.matcher(key).replaceFirst("");
         boolean isAmount = !unit.equals(key) && (unit.length() < 2 || table.isFiller(unit));
-        if (table.isFiller(key) || isAmount || key.matches("a?nda\\d+")) {
+        if (table.isFiller(key) || isAmount || NUMBERED_WORD.matcher(key).matches()) {
             return;
         }
         String base = table.withoutCompound(key);

@@ -1,7 +1,9 @@
 package health.countersign.fhir.warning;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The content of a medication or an allergen, as far as the catalog knows it.
@@ -28,6 +30,15 @@ record Substance(List<String> codes, List<Ingredient> ingredients, List<String> 
     /** Returns whether all known ingredients are fluids, which can carry any drug. */
     boolean isOnlyFluid() {
         return !ingredients.isEmpty() && ingredients.stream().allMatch(each -> each.kind() == Ingredient.Kind.FLUID);
+    }
+
+    /** Returns the keys of the active ingredients. An ATC code repeats an ingredient that has a name, so it is left out. */
+    Set<String> activeKeys() {
+        return ingredients.stream()
+                .filter(Ingredient::isActive)
+                .map(Ingredient::key)
+                .filter(key -> !key.startsWith("atc|"))
+                .collect(Collectors.toSet());
     }
 
     boolean has(Ingredient.Kind kind) {

@@ -58,6 +58,20 @@ public final class SubstanceCatalog {
         return Substance.allOf(concepts.stream().map(this::resolve).toList());
     }
 
+    /**
+     * Returns the further ingredients that an unknown brand may have, if only one ingredient is named beside it.
+     * "Acetaminophen (Percocet)" looks just like "acetaminophen (Tylenol)".
+     */
+    Substance possiblePartners(Substance named) {
+        boolean mayBeCombination = !named.names().isEmpty() && named.activeKeys().size() == 1;
+        List<Ingredient> partners = mayBeCombination
+                ? named.ingredients().stream()
+                        .flatMap(each -> resolver.table().partnersOf(each).stream())
+                        .toList()
+                : List.of();
+        return new Substance(List.of(), partners, List.of(), true);
+    }
+
     boolean isVaccineComponent(Ingredient ingredient) {
         return resolver.table().isVaccineComponent(ingredient);
     }

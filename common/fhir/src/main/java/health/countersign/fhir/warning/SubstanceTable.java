@@ -3,6 +3,7 @@ package health.countersign.fhir.warning;
 import static health.countersign.fhir.reading.Texts.texts;
 
 import health.countersign.fhir.reading.DrugName;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ final class SubstanceTable {
     private final Map<String, List<DrugClass>> byAtcGroup = new LinkedHashMap<>();
     private final Map<String, List<DrugClass>> bySuffix = new LinkedHashMap<>();
     private final Map<String, List<DrugClass>> byPrefix = new LinkedHashMap<>();
+    private final Map<String, List<Ingredient>> partners = new HashMap<>();
     private final List<String> salts = texts(list("salts"), Spelling::keyOf);
     private final Set<String> vaccineComponents = Set.copyOf(texts(list("vaccineComponents"), Spelling::keyOf));
     private final Set<String> fillers = new HashSet<>(salts);
@@ -42,12 +44,9 @@ final class SubstanceTable {
         addAll("others", Ingredient.Kind.OTHER, List.of());
         for (String combination : list("combinations")) {
             List<String> sides = DataFiles.split(combination, ">");
-            put(
-                    sides.get(0),
-                    DataFiles.split(sides.get(1), "+").stream()
-                            .flatMap(name -> find(Spelling.keyOf(name)).stream())
-                            .toList());
+            put(sides.get(0), findAll(sides.get(1)));
         }
+        list("partners").forEach(this::addPartners);
         Stream.concat(list("fillers").stream(), DrugName.qualifiers().stream())
                 .forEach(word -> fillers.add(Spelling.keyOf(word)));
     }
@@ -55,6 +54,13 @@ final class SubstanceTable {
     /** Returns the ingredients of a listed code or of the key of a listed name, or an empty list. */
     List<Ingredient> find(String key) {
         return byNameOrCode.getOrDefault(key, List.of());
+    }
+
+    /** Returns the substances and classes with which an ingredient, or its class, is sold in fixed combinations. */
+    List<Ingredient> partnersOf(Ingredient ingredient) {
+        return Stream.concat(Stream.of(ingredient.key()), ingredient.classes().stream().map(DrugClass::key))
+                .flatMap(key -> partners.getOrDefault(key, List.of()).stream())
+                .toList();
     }
 
     /** Returns whether a word, given as its key, names no substance. Minerals are fillers too. */
@@ -102,6 +108,28 @@ final class SubstanceTable {
 
     private static boolean hasSuffix(String key, String suffix) {
         return key.endsWith(suffix) && key.length() >= suffix.length() + MIN_LETTERS_BESIDES_STEM;
+    }
+
+    private void addPartners(String entry) {
+        List<String> sides = DataFiles.split(entry, ">");
+        for (Ingredient one : findAll(sides.get(0))) {
+            for (Ingredient other : findAll(sides.get(1))) {
+                partners.computeIfAbsent(one.key(), any -> new ArrayList<>()).add(other);
+                partners.computeIfAbsent(other.key(), any -> new ArrayList<>()).add(one);
+            }
+        }
+    }
+
+    /** Returns the ingredients of names that "+" separates. A name can also be known by its stem. */
+    private List<Ingredient> findAll(String names) {
+        return DataFiles.split(names, "+").stream()
+                .flatMap(name -> {
+                    String key = Spelling.keyOf(name);
+                    return find(key).isEmpty()
+                            ? Stream.of(findBySuffix(key, name).orElseThrow())
+                            : find(key).stream();
+                })
+                .toList();
     }
 
     private void addClass(String id) {

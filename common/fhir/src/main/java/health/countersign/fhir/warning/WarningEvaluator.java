@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * <pre>{@code
  * WarningEvaluator<Row> evaluator = new WarningEvaluator<>(record, loader, true, names, SubstanceCatalog.builtIn());
- * for (ClinicalWarning<Row> warning : evaluator.check(List.of(new Draft(order, context))).get(0)) {
+ * for (ClinicalWarning<Row> warning : evaluator.check(List.of(new Draft(order, context, self))).get(0)) {
  *     print(warning.level(), warning.summary());
  * }
  * }</pre>
@@ -111,15 +111,13 @@ public final class WarningEvaluator<T> {
             }
         };
         medicationLines().forEach(line -> recordChecks().checkLine(line, collector));
-        List<RecordEntry<T>> orders = loader.apply("ServiceRequest").stream()
+        List<Item<T>> orders = loader.apply("ServiceRequest").stream()
                 .filter(order -> isChecked(order.resource()))
+                .map(order -> Item.of(order))
                 .toList();
         if (!orders.isEmpty()) {
-            DuplicateTestCheck<T> check = new DuplicateTestCheck<>(loader, List.of(), builder);
-            orders.stream()
-                    .map(order -> Item.of(order))
-                    .forEach(order -> collector.accept(
-                            order, check.check(order, true).stream().toList()));
+            DuplicateTestCheck<T> check = new DuplicateTestCheck<>(loader, orders, builder);
+            orders.forEach(order -> collector.accept(order, check.check(order, true).stream().toList()));
         }
         checkLatestMeasurements(collector);
         return warnings;

@@ -62,6 +62,10 @@ final class ResourceNotation {
         switch (name) {
             case "id", "status", "category", "by" -> resource.put(name, value);
             case "critical" -> resource.put("criticality", "high");
+            case "imported" ->
+                resource.withObject("/extension")
+                        .put("url", "https://countersign.health/source-document-time")
+                        .put("valueDateTime", day("0"));
             case "prohibited" -> resource.put("doNotPerform", true);
             case "clinical", "verification" ->
                 resource.withObject("/" + name + "Status/coding")

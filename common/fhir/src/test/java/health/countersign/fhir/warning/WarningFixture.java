@@ -66,7 +66,7 @@ final class WarningFixture {
     }
 
     List<ClinicalWarning<String>> check(JsonNode draft) {
-        List<Draft> drafts = new ArrayList<>(List.of(new Draft(draft, context)));
+        List<Draft> drafts = new ArrayList<>(List.of(new Draft(draft, context, "a")));
         drafts.addAll(otherDrafts);
         return evaluator.check(drafts).get(0);
     }
@@ -81,7 +81,7 @@ final class WarningFixture {
         if (item.startsWith("born ")) {
             patient.put("birthDate", item.endsWith("unknown") ? "" : ResourceNotation.day(item.substring(5)));
         } else if (item.startsWith("draft ")) {
-            otherDrafts.add(new Draft(ResourceNotation.parse(item.substring(6)), context));
+            otherDrafts.add(new Draft(ResourceNotation.parse(item.substring(6)), context, "a"));
         } else if (item.contains(" ")) {
             ObjectNode resource = ResourceNotation.parse(item);
             List<RecordEntry<String>> ofType =

@@ -8,6 +8,7 @@ import health.countersign.platform.auth.CdsHooksSettings.Client;
 import health.countersign.platform.auth.TokenException.Reason;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.security.Provider;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -39,14 +40,16 @@ public final class CdsClientAuthenticator {
     private final CdsHooksSettings settings;
     private final OrganizationId organization;
     private final InstantSource clock;
+    private final Optional<Provider> ecdsaProvider;
     private final Map<String, TrustedClient> byIssuer = new HashMap<>();
 
     private CdsClientAuthenticator(
-            Vertx vertx, CdsHooksSettings settings, OrganizationId organization, InstantSource clock) {
+            Vertx vertx, CdsHooksSettings settings, OrganizationId organization, InstantSource clock, Optional<Provider> ecdsaProvider) {
         this.vertx = vertx;
         this.settings = settings;
         this.organization = organization;
         this.clock = clock;
+        this.ecdsaProvider = ecdsaProvider;
     }
 
     /**
@@ -54,10 +57,11 @@ public final class CdsClientAuthenticator {
      * are fetched in the background.
      *
      * @param organization the organization for which all clients act
+     * @param ecdsaProvider a provider that verifies ECDSA faster than the JDK's, if there is one
      */
     public static Future<CdsClientAuthenticator> open(
-            Vertx vertx, CdsHooksSettings settings, OrganizationId organization, InstantSource clock) {
-        CdsClientAuthenticator authenticator = new CdsClientAuthenticator(vertx, settings, organization, clock);
+            Vertx vertx, CdsHooksSettings settings, OrganizationId organization, InstantSource clock, Optional<Provider> ecdsaProvider) {
+        CdsClientAuthenticator authenticator = new CdsClientAuthenticator(vertx, settings, organization, clock, ecdsaProvider);
         List<Future<Void>> files = new ArrayList<>();
         settings.clients().forEach((name, client) -> files.add(authenticator.trust(name, client)));
         return Future.all(files).map(authenticator);
@@ -90,7 +94,7 @@ public final class CdsClientAuthenticator {
                 .map(text -> UnverifiedJwt.parse(text, ALGORITHMS))
                 .compose(token -> {
                     TrustedClient client = checkClaims(token, path);
-                    // Every request has a new signature, and verifying ES384 takes milliseconds.
+                    // Every request has a new signature, and verifying ES384 can take milliseconds.
                     return client.keys()
                             .find(token.keyId())
                             .compose(key -> vertx.executeBlocking(() -> verify(token, client, key), false));
@@ -111,8 +115,9 @@ public final class CdsClientAuthenticator {
     }
 
     private Caller verify(UnverifiedJwt token, TrustedClient client, Optional<VerificationKey> key) {
-        token.verify(key.orElseThrow(
-                () -> new TokenException(client.keys().isLoaded() ? Reason.UNKNOWN_KEY : Reason.KEYS_AWAY)));
+        VerificationKey found = key.orElseThrow(
+                () -> new TokenException(client.keys().isLoaded() ? Reason.UNKNOWN_KEY : Reason.KEYS_AWAY));
+        token.verify(ecdsaProvider.map(found::withEcdsaProvider).orElse(found));
         client.replays()
                 .recordUse(token.claim("jti").orElseThrow(), token.time("exp").orElseThrow(), clock);
         return new Caller(organization, client.settings().scopes(), client.name(), clock.instant());

@@ -11,6 +11,7 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.RSAKey;
+import java.security.Provider;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,6 +32,20 @@ record VerificationKey(List<JWSAlgorithm> algorithms, JWSVerifier verifier) {
                         found -> jwk.getKeyUse() == null || jwk.getKeyUse().equals(KeyUse.SIGNATURE))
                 .map(found -> new VerificationKey(algorithmsOf(jwk, found, accepted), found))
                 .filter(key -> !key.algorithms().isEmpty());
+    }
+
+    /** Returns a key that verifies ECDSA signatures with the given provider. Any other key is returned as it is. */
+    VerificationKey withEcdsaProvider(Provider provider) {
+        if (!(verifier instanceof ECDSAVerifier ecdsa)) {
+            return this;
+        }
+        try {
+            ECDSAVerifier copy = new ECDSAVerifier(ecdsa.getPublicKey());
+            copy.getJCAContext().setProvider(provider);
+            return new VerificationKey(algorithms, copy);
+        } catch (JOSEException e) {
+            throw new IllegalStateException("failed to copy a verifier whose key was already accepted", e);
+        }
     }
 
     /** The type of a key limits its algorithms too, because the keys of Microsoft Entra ID do not name an algorithm. */

@@ -175,7 +175,7 @@ class CdsClientAuthenticatorTest {
 
     private void trust(CdsHooksSettings settings) {
         authenticator =
-                CdsClientAuthenticator.open(vertx, settings, CLINIC, () -> now).await();
+                CdsClientAuthenticator.open(vertx, settings, CLINIC, () -> now, Optional.empty()).await();
     }
 
     private Map<String, Object> claims() {
