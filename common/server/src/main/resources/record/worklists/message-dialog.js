@@ -46,6 +46,34 @@ export const messageTitle = ({ type, format, numbers = [] }) => [type || format,
 export const messageReason = ({ reason, withheld, heldBackBy }) => [
   reason ? el('p', { lang: 'en' }, reason) : null, withheld && el('p', {}, words.withheld), heldBackBy && el('p', {}, words.heldBack)];
 
+/**
+ * Shows the warnings that need attention, followed by the folded routine notes.
+ *
+ * @type {(message: Message) => unknown}
+ */
+export function messageWarnings({ warnings = [], attention = [] }) {
+  const important = new Set(attention);
+  const routine = warnings.filter((text) => !important.has(text));
+  return [attention.map((text) => el('p', { class: 'notice attention', lang: 'en' }, text)),
+    routine.length > 0 && el('details', {}, el('summary', {}, words.routineNotes(routine.length)), routine.map((text) => el('p', { class: 'quiet', lang: 'en' }, text)))];
+}
+
+/** @type {(text: string) => boolean} */
+const isClinical = (text) => text.startsWith('clinical-warning: ');
+
+/**
+ * Shows the clinical warnings that a message has now. A list only notes that it had some, so they are read from its status.
+ *
+ * @type {(message: Message, context: Context) => Promise<unknown>}
+ */
+async function clinicalWarnings({ id, warnings = [] }, { server }) {
+  if (!warnings.some(isClinical)) return null;
+  /** @type {Message} */
+  const status = await server.ask(`${MESSAGES_PATH}/${id}`);
+  if (status.withheld) return el('p', { class: 'notice' }, words.withheld);
+  return el('div', { class: 'worklists' }, messageWarnings({ ...status, warnings: status.warnings?.filter(isClinical), attention: status.attention?.filter(isClinical) }));
+}
+
 /** @type {(response: Response) => unknown} */
 const partlyApplied = (response) => response.headers.has('x-committed-changes') && el('p', { class: 'notice', role: 'alert' }, words.partlyApplied);
 
@@ -115,6 +143,7 @@ async function showDelivery(path, response, { server }, status) {
 export async function openMessage(message, context, refresh) {
   const path = `${MESSAGES_PATH}/${message.id}`;
   const bytes = new Uint8Array(await (await context.server.send(`${path}/content`)).arrayBuffer());
+  const warnings = await clinicalWarnings(message, context).catch(problemNotice);
   const mayWrite = mayCorrect(context.claims) && message.state !== 'delivered';
   const { fields, read } = correctionFields(bytes, mayWrite);
   const send = /** @type {HTMLButtonElement} */ (el('button', { type: 'submit' }, words.resend));
@@ -148,7 +177,7 @@ export async function openMessage(message, context, refresh) {
     status.replaceChildren(el('p', { role: 'status' }, shared.wait));
     send.disabled = await showDelivery(path, response, context, status);
   };
-  const box = dialog(messageTitle(message), mayWrite && message.assignable && assignmentForm(context, assign), el('form', { class: 'worklists message', onsubmit: submit }, reason, fields, status,
+  const box = dialog(messageTitle(message), warnings, mayWrite && message.assignable && assignmentForm(context, assign), el('form', { class: 'worklists message', onsubmit: submit }, reason, fields, status,
     el('p', { class: 'buttons' }, mayWrite && send, button(words.download, () => download(message, bytes)), close)));
 }
 

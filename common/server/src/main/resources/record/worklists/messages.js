@@ -4,7 +4,7 @@ import { el } from '../element.js';
 import { button, link, quiet } from '../parts.js';
 import { mayCorrect } from '../permissions.js';
 import { formatInstant } from '../reading/time.js';
-import { confirmDiscard, messageReason, MESSAGES_PATH, messageTitle, openMessage } from './message-dialog.js';
+import { confirmDiscard, messageReason, MESSAGES_PATH, messageTitle, messageWarnings, openMessage } from './message-dialog.js';
 import { filtered, linkCursor, PagedList, problemNotice, withCursor } from './paged-list.js';
 import { words } from './words.js';
 
@@ -36,18 +36,6 @@ async function findRecords({ id }, { server }) {
   return el('div', { role: 'status' }, links.length > 0 ? el('p', { class: 'buttons' }, links) : quiet(words.noRecord));
 }
 
-/**
- * Shows the warnings that need attention, followed by the folded routine notes.
- *
- * @type {(message: Message) => unknown}
- */
-function warningsOf({ warnings = [], attention = [] }) {
-  const important = new Set(attention);
-  const routine = warnings.filter((text) => !important.has(text));
-  return [attention.map((text) => el('p', { class: 'notice attention', lang: 'en' }, text)),
-    routine.length > 0 && el('details', {}, el('summary', {}, words.routineNotes(routine.length)), routine.map((text) => el('p', { class: 'quiet', lang: 'en' }, text)))];
-}
-
 /** @type {(message: Message, context: Context, refresh: () => void) => HTMLElement} */
 function item(message, context, refresh) {
   const place = el('div', {});
@@ -65,7 +53,7 @@ function item(message, context, refresh) {
   const review = () => context.server.send(`${MESSAGES_PATH}/${message.id}/review`, { method: 'POST' }).then(refresh);
   return el('li', {}, el('h2', {}, messageTitle(message), ' ', el('span', { class: `label ${message.state}` }, words.messageStates[message.state])),
     el('small', {}, [words.received(formatInstant(message.received)), message.format, ...patientIdentifiers(message)].join(' · ')),
-    messageReason(message), warningsOf(message),
+    messageReason(message), messageWarnings(message),
     el('p', { class: 'buttons' }, !message.erased && action(mayChange ? changeLabel : words.viewMessage, () => openMessage(message, context, refresh)),
       mayChange && button(words.discard, () => confirmDiscard(message, context, refresh)),
       mayWrite && message.needsReview && !message.withheld && action(words.markReviewed, review),

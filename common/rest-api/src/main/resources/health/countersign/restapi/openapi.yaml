@@ -1651,6 +1651,51 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/message-warnings:
+    post:
+      operationId: checkMessageEntries
+      tags: [Gateway]
+      summary: Get the clinical warnings that a message's entries have now
+      description: |
+        The gateway calls this operation with the user's token when it returns the status of one message. It checks up
+        to 1,000 orders and vital signs on up to 50 cards, against the entries that the caller may read. Other entries
+        are ignored. The request is recorded in the audit log of each checked card and its linked cards.
+      security: [{token: ["cards:read"]}]
+      parameters:
+        - $ref: "#/components/parameters/Purpose"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [entries]
+              additionalProperties: false
+              properties:
+                entries: {type: array, items: {type: string}, description: "FHIR references, as `Type/id`."}
+            example: {entries: [MedicationRequest/1]}
+      responses:
+        "200":
+          description: The entries that have a warning.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [entries]
+                properties:
+                  entries:
+                    type: array
+                    items:
+                      type: object
+                      required: [entry, warnings]
+                      properties:
+                        entry: {type: string, description: The reference from the request.}
+                        warnings: {type: array, items: {$ref: "#/components/schemas/ClinicalWarning"}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/message-reads:
     post:
       operationId: recordMessageRead

@@ -32,7 +32,7 @@ GatewayMessage:
     reason: {type: string, description: Why the message waits or was not delivered.}
     entries: {type: array, items: {type: string}, description: The resource versions that the message wrote.}
     warnings: {type: array, items: {type: string}, description: "All warnings, including routine notes."}
-    attention: {type: array, items: {type: string}, description: The warnings that a person should look at.}
+    attention: {type: array, items: {type: string}, description: "The warnings that a person should look at. A list has only a note in place of clinical warnings."}
     needsReview: {type: boolean, description: Present if the message is delivered and nobody has reviewed those warnings.}
     assignable: {type: boolean, description: Present if the message is a document that a person can assign to a patient.}
     heldBackBy: {type: string, description: The id of an earlier message that blocks this one.}

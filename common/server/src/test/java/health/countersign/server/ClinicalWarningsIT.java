@@ -112,6 +112,22 @@ class ClinicalWarningsIT extends MemberApiTestBase {
     }
 
     @Test
+    void storedOrderIsCheckedAgainWithTheReadersAccess() {
+        String card = open(patient);
+        addAllergy(card, allergy(patient));
+        expect(201, write(consortium.token(OWN), "clinical-warnings=none", order()));
+        JsonObject entries = JsonObject.of("entries", List.of("Patient/" + patient, name(order())));
+
+        JsonObject checked = expect(200, post(OWN, "/v1/message-warnings", entries)).bodyAsJsonObject();
+
+        assertThat(objects(checked, "/entries")).singleElement().satisfies(entry -> {
+            assertThat(entry.getString("entry")).isEqualTo(name(order()));
+            assertThat(entry.encode()).contains(SUBSTANCE, "recorded by ").doesNotContain("duplicate-medication");
+        });
+        assertThat(auditedReads(OWN, card)).containsOnlyOnce("warnings");
+    }
+
+    @Test
     void bundleGetsWarningsForOrdersInForceUnlessItIsAnImport() {
         open(patient);
         JsonObject ended = order().put("id", "ended-" + patient).put("status", "completed");

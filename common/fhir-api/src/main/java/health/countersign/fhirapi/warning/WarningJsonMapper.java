@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.warning.ClinicalWarning;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.util.List;
+import java.util.Map;
 
 /** Maps clinical warnings to the JSON of the REST API. */
 final class WarningJsonMapper {
@@ -25,6 +26,14 @@ final class WarningJsonMapper {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         ArrayNode results = body.putArray("results");
         warnings.forEach(own -> putWarnings(results.addObject(), own));
+        return body;
+    }
+
+    /** Returns the response about stored entries, given their warnings by reference. */
+    static ObjectNode ofEntries(Map<String, List<ClinicalWarning<CurrentResourceVersion>>> warnings) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        ArrayNode entries = body.putArray("entries");
+        warnings.forEach((reference, own) -> putWarnings(entries.addObject().put("entry", reference), own));
         return body;
     }
 

@@ -3,6 +3,8 @@ package health.countersign.fhirapi.warning;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.StrictObjectReader;
+import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.CardReadPolicy;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.api.RequestParameterParser;
@@ -10,6 +12,7 @@ import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.http.ApiResponse;
+import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.Problems;
@@ -23,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The REST endpoints that return the clinical warnings of a record and of drafts. Both are audited as reads. */
+/** The REST endpoints that return the clinical warnings of a record, of drafts and of a message. Each audits a read. */
 public record WarningsApi(LocalMember self, StoreExecutor store, AccessAuditor auditor, WarningService warnings) {
     /** The description of a disclosure of clinical warnings in the access audit log. */
     static final String AUDIT_TEXT = "warnings";
@@ -35,6 +38,7 @@ public record WarningsApi(LocalMember self, StoreExecutor store, AccessAuditor a
     public void mount(Router router) {
         router.get("/v1/cards/:card/warnings").handler(this::checkRecord);
         router.post("/v1/cards/:card/warnings").handler(this::checkDrafts);
+        router.post("/v1/message-warnings").handler(this::checkEntries);
     }
 
     private void checkRecord(RoutingContext context) {
@@ -53,6 +57,32 @@ public record WarningsApi(LocalMember self, StoreExecutor store, AccessAuditor a
                 .onFailure(context::fail);
     }
 
+    /** The gateway calls this route with the token of the user who reads a message's status. */
+    private void checkEntries(RoutingContext context) {
+        CardReadPolicy reader = new CardReadPolicy(BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id()));
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        boolean isBehind = ReadModelReadyGate.isBehind(context);
+        JsonBodyParser.fields(context)
+                .map(WarningsApi::parseEntries)
+                .compose(entries -> store.read(
+                        Cancellation.of(context),
+                        session -> new StoredEntryChecker(warnings, reader.entries(session), isBehind).check(entries)))
+                .compose(result -> auditor.record(reader.caller(), result.cards(), AUDIT_TEXT, purpose)
+                        .map(v -> WarningJsonMapper.ofEntries(result.byEntry())))
+                .compose(body -> send(context, body))
+                .onFailure(context::fail);
+    }
+
+    private static List<String> parseEntries(StrictObjectReader fields) {
+        List<String> entries = fields.values("entries", reference -> reference);
+        fields.end();
+        return entries;
+    }
+
+    private static Future<Void> send(RoutingContext context, ObjectNode body) {
+        return ApiResponse.json(200, Buffer.buffer(FhirJsonCodec.bytes(body))).send(context);
+    }
+
     private Future<Void> respond(
             RoutingContext context, CardReadPolicy reader, Function<RecordChecker, ObjectNode> check) {
         CardId card = RequestParameterParser.card(context);
@@ -68,8 +98,7 @@ public record WarningsApi(LocalMember self, StoreExecutor store, AccessAuditor a
                 })
                 .compose(checked -> auditor.record(reader.caller(), checked.cards(), AUDIT_TEXT, purpose)
                         .map(checked.body()))
-                .compose(body -> ApiResponse.json(200, Buffer.buffer(FhirJsonCodec.bytes(body)))
-                        .send(context));
+                .compose(body -> send(context, body));
     }
 
     /** Parses a request. A draft need not be a valid resource, because a form asks before it is complete. */

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param responses the response to each entry, by index
  */
 public record WrittenDraftFinder(BundleRequest bundle, BundlePlan plan, Map<Integer, ObjectNode> responses) {
-    private static final Set<String> CHECKED_TYPES = Set.of(
+    static final Set<String> CHECKED_TYPES = Set.of(
             "MedicationRequest",
             "MedicationStatement",
             "MedicationDispense",

@@ -67,7 +67,7 @@ public interface FhirServer {
      */
     FhirServer forNewRegistration();
 
-    /** Returns a client whose results include the server's clinical warnings, without restricted entries. */
+    /** Returns a client whose results note whether the server had clinical warnings, without restricted entries. */
     default FhirServer withClinicalWarnings() {
         return this;
     }

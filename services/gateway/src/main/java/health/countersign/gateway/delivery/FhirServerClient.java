@@ -227,7 +227,7 @@ final class FhirServerClient implements FhirServer {
             }
         }
         return combine(written, failures)
-                .withWarnings(ClinicalWarningReader.read(bundle, entries))
+                .withWarnings(ClinicalWarningReader.read(entries))
                 .withWarnings(LabelWarningReader.read(bundle, entries));
     }
 

@@ -156,7 +156,8 @@ public record MessageReadAuditor(MemberServiceConnection service, MessageReceive
                 .compose(MessageReadAuditor::requireRecorded);
     }
 
-    private static Map<String, String> userHeaders(RoutingContext context) {
+    /** Returns the headers with which the service sees the request's user and purpose. */
+    static Map<String, String> userHeaders(RoutingContext context) {
         Map<String, String> headers =
                 new HashMap<>(Map.of("authorization", context.request().getHeader("authorization")));
         PurposeOfUseParser.of(context.request()).ifPresent(purpose -> headers.put("x-purpose-of-use", purpose));

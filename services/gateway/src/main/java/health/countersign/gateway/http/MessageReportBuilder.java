@@ -3,12 +3,15 @@ package health.countersign.gateway.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.gateway.delivery.ClinicalWarningClient;
+import health.countersign.gateway.delivery.ClinicalWarningNote;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageWarning;
 import io.vertx.core.Future;
+import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
 /**
@@ -52,13 +55,34 @@ record MessageReportBuilder(Journal journal, MemberServiceConnection service, bo
                 .map(needsReview -> needsReview ? report.put("needsReview", true) : report);
     }
 
-    /** Returns a copy of a report without the warnings that can quote the patient's record. */
+    /** Returns the report of one message, with the clinical warnings that the request's user gets for it now. */
+    Future<ObjectNode> withClinicalWarnings(RoutingContext context, JournalEntry message) {
+        if (!withPatientData || message.details().isEmpty()) {
+            return of(message);
+        }
+        return new ClinicalWarningClient(service)
+                .current(context, message.details().orElseThrow())
+                .compose(warnings -> of(message).map(report -> replaceNotes(report, warnings)));
+    }
+
+    private static ObjectNode replaceNotes(ObjectNode report, List<MessageWarning> warnings) {
+        ObjectNode copy = withoutClinicalWarnings(report);
+        for (MessageWarning warning : warnings) {
+            copy.withArrayProperty("warnings").add(warning.text());
+            if (warning.needsAttention()) {
+                copy.withArrayProperty("attention").add(warning.text());
+            }
+        }
+        return copy;
+    }
+
+    /** Returns a copy of a report without the notes about clinical warnings, which depend on the patient's record. */
     static ObjectNode withoutClinicalWarnings(ObjectNode report) {
         ObjectNode copy = report.deepCopy();
         for (String field : List.of("warnings", "attention")) {
             List<JsonNode> others = copy.path(field)
                     .valueStream()
-                    .filter(text -> !text.asText().startsWith(MessageWarning.CLINICAL_PREFIX))
+                    .filter(text -> !text.asText().startsWith(ClinicalWarningNote.PREFIX))
                     .toList();
             copy.remove(field);
             others.forEach(text -> copy.withArrayProperty(field).add(text));

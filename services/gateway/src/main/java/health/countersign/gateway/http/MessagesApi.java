@@ -117,7 +117,7 @@ public record MessagesApi(
 
     private Future<ApiResponse> get(RoutingContext context) {
         return findForReading(context)
-                .compose(message -> auditedReports(context, List.of(message)).compose(reports -> reports.of(message)))
+                .compose(message -> auditedReports(context, List.of(message)).compose(reports -> reports.withClinicalWarnings(context, message)))
                 .map(body -> json(200, body));
     }
 

@@ -8,9 +8,6 @@ package health.countersign.gateway.journal;
  * @param missingType the FHIR resource type of a clinical entry that was not stored at all, or an empty string
  */
 public record MessageWarning(boolean needsAttention, String missingType, String text) {
-    /** The start of the text of a clinical warning. Such a text can quote the patient's record. */
-    public static final String CLINICAL_PREFIX = "clinical-warning: ";
-
     /** Creates a warning that a person should look at. */
     public static MessageWarning attention(String text) {
         return new MessageWarning(true, "", text);
