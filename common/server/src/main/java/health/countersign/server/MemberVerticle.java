@@ -83,7 +83,11 @@ public final class MemberVerticle extends VerticleBase {
         return vertx.executeBlocking(this::open)
                 .compose(self -> Authenticator.open(vertx, settings.auth(), platform.clock())
                         .compose(authenticator -> CdsClientAuthenticator.open(
-                                        vertx, settings.cdsHooks(), self.id(), platform.clock(), NativeCryptoProviderLoader.of("Signature", "SHA384withECDSA"))
+                                        vertx,
+                                        settings.cdsHooks(),
+                                        self.id(),
+                                        platform.clock(),
+                                        NativeCryptoProviderLoader.of("Signature", "SHA384withECDSA"))
                                 .compose(cdsClients -> serve(createMember(self), authenticator, cdsClients)))
                         .compose(v -> createTopics(self.document().lanes())))
                 .compose(v -> member.start());

@@ -118,7 +118,8 @@ class ClinicalWarningsIT extends MemberApiTestBase {
         expect(201, write(consortium.token(OWN), "clinical-warnings=none", order()));
         JsonObject entries = JsonObject.of("entries", List.of("Patient/" + patient, name(order())));
 
-        JsonObject checked = expect(200, post(OWN, "/v1/message-warnings", entries)).bodyAsJsonObject();
+        JsonObject checked =
+                expect(200, post(OWN, "/v1/message-warnings", entries)).bodyAsJsonObject();
 
         assertThat(objects(checked, "/entries")).singleElement().satisfies(entry -> {
             assertThat(entry.getString("entry")).isEqualTo(name(order()));

@@ -32,7 +32,7 @@ final class OrderCardBuilder {
                 checker.checkExternal(
                         drafts,
                         reference -> request.resolve(reference).or(() -> own.find(HookRequest.relative(reference)))),
- checker::isPending);
+                checker::isPending);
     }
 
     /** Returns the cards that need no record, such as those for an impossible quantity. */
@@ -51,11 +51,14 @@ final class OrderCardBuilder {
         return order.deepCopy().put("id", UUID.randomUUID().toString());
     }
 
-    private static <T> List<CdsCard> cards(HookRequest request, List<List<ClinicalWarning<T>>> byOrder, Predicate<RecordEntry<T>> isPending) {
+    private static <T> List<CdsCard> cards(
+            HookRequest request, List<List<ClinicalWarning<T>>> byOrder, Predicate<RecordEntry<T>> isPending) {
         return byOrder.stream()
                 .skip(request.firstSelected())
                 .flatMap(List::stream)
-                .map(warning -> card(warning, warning.evidence().stream().map(Evidence::entry).anyMatch(isPending)))
+                .map(warning -> card(
+                        warning,
+                        warning.evidence().stream().map(Evidence::entry).anyMatch(isPending)))
                 .distinct()
                 .toList();
     }
@@ -64,8 +67,9 @@ final class OrderCardBuilder {
         boolean isRestricted = warning.evidence().stream()
                 .anyMatch(each ->
                         ConfidentialityCodes.ofResource(each.entry().resource()).isPresent());
-        String detail = warning.detail() + (isRestricted ? "\nThis warning rests on a restricted entry." : "")
- + (isPending ? "\nThis warning rests on an entry that is not yet countersigned." : "");
+        String detail = warning.detail()
+                + (isRestricted ? "\nThis warning rests on a restricted entry." : "")
+                + (isPending ? "\nThis warning rests on an entry that is not yet countersigned." : "");
         return new CdsCard(warning.kind().code(), warning.level(), warning.summary(), Markdown.paragraphs(detail));
     }
 }

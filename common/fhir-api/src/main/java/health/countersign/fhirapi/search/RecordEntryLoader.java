@@ -50,7 +50,8 @@ public final class RecordEntryLoader {
                 .filter(isAllowed)
                 .map(entry -> toEntry(
                         entry,
-                        contents.computeIfAbsent(entry.card(), card -> record.resources().contents(card, type))
+                        contents.computeIfAbsent(
+                                        entry.card(), card -> record.resources().contents(card, type))
                                 .get(entry.version())))
                 .toList();
     }
@@ -60,7 +61,8 @@ public final class RecordEntryLoader {
         return toEntry(entry, record.resources().content(entry));
     }
 
-    private RecordEntry<CurrentResourceVersion> toEntry(CurrentResourceVersion entry, ResourceRepository.Content content) {
+    private RecordEntry<CurrentResourceVersion> toEntry(
+            CurrentResourceVersion entry, ResourceRepository.Content content) {
         ReadingContext onCard = context.withResolver(
                 reference -> resolve(entry.card(), reference.path("reference").asText()));
         return new RecordEntry<>(

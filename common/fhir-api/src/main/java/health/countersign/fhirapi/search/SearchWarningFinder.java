@@ -165,7 +165,9 @@ public record SearchWarningFinder(
             types.stream()
                     .filter(ResourceSectionTable.r4()::supports)
                     .collect(Collectors.groupingBy(
-                            (String type) -> ResourceSectionTable.r4().sectionOf(type), TreeMap::new, Collectors.toList()))
+                            (String type) -> ResourceSectionTable.r4().sectionOf(type),
+                            TreeMap::new,
+                            Collectors.toList()))
                     .forEach((section, own) -> collectForCards(
                             collector, cards, section, change -> own.stream().anyMatch(change::mayHaveType)));
         }

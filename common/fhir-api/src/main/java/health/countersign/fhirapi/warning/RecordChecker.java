@@ -156,8 +156,9 @@ public final class RecordChecker {
         Set<String> types =
                 drafts.stream().flatMap(draft -> evidenceTypes(draft).stream()).collect(Collectors.toSet());
         String author = record.access().caller().organization().value();
-        List<Draft> withContext =
-                drafts.stream().map(draft -> new Draft(draft, resolving, author)).toList();
+        List<Draft> withContext = drafts.stream()
+                .map(draft -> new Draft(draft, resolving, author))
+                .toList();
         return evaluator(types).check(withContext).stream()
                 .map(RecordChecker::withoutFalseAbsence)
                 .toList();

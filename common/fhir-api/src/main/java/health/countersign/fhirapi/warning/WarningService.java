@@ -75,7 +75,9 @@ public final class WarningService {
         Function<String, List<RecordEntry<CurrentResourceVersion>>> nothing = type -> List.of();
         return new WarningEvaluator<>(
                         new Reconciler<>(nothing, true, context.zone()), nothing, true, member -> member, substances)
-                .check(drafts.stream().map(draft -> new Draft(draft, context, self.id().value())).toList());
+                .check(drafts.stream()
+                        .map(draft -> new Draft(draft, context, self.id().value()))
+                        .toList());
     }
 
     private MedicalRecordReader record(ResourceAccessPolicy access, CardId card, boolean isBehind) {

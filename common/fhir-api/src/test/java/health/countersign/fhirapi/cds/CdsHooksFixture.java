@@ -84,7 +84,11 @@ abstract class CdsHooksFixture extends InMemoryConsortiumTestBase {
                 node.self(), store, null, null, clock, null, null, new AccessAuditor(store, clock), PrivacyMode.STRICT);
         CdsHooksSettings settings = ehr.settings(Map.of("scopes", List.of(scopes)));
         CdsClientAuthenticator clients = CdsClientAuthenticator.open(
-                        vertx, settings, node.self().id(), clock, NativeCryptoProviderLoader.of("Signature", "SHA384withECDSA"))
+                        vertx,
+                        settings,
+                        node.self().id(),
+                        clock,
+                        NativeCryptoProviderLoader.of("Signature", "SHA384withECDSA"))
                 .await();
         HttpSettings http = Settings.of(HttpSettings.class, Map.of("host", "127.0.0.1", "port", 0));
         Router router = HttpServerFactory.router(vertx, http);

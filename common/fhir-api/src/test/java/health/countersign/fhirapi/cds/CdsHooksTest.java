@@ -98,9 +98,11 @@ class CdsHooksTest extends CdsHooksFixture {
         String signed = first[0] + "." + first[1] + ".";
 
         for (String signature : List.of(ehr.jwt("/cds-services").split("\\.", -1)[2], "A".repeat(128))) {
-            assertThat(send("GET", "/cds-services", signed + signature, "").statusCode()).isEqualTo(401);
+            assertThat(send("GET", "/cds-services", signed + signature, "").statusCode())
+                    .isEqualTo(401);
         }
-        assertThat(send("GET", "/cds-services", signed + first[2], "").statusCode()).isEqualTo(200);
+        assertThat(send("GET", "/cds-services", signed + first[2], "").statusCode())
+                .isEqualTo(200);
     }
 
     @Test

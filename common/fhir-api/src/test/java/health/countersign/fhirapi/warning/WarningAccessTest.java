@@ -88,11 +88,16 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
 
     @Test
     void laterLabelHidesTheEvidence() {
-        ChangeId base = consortium.proposeAndCommit(A, InMemoryConsortium.change(card, ALLERGY)).proposal().id();
+        ChangeId base = consortium
+                .proposeAndCommit(A, InMemoryConsortium.change(card, ALLERGY))
+                .proposal()
+                .id();
         write(B, ORDER);
 
-        consortium.write(A, InMemoryConsortium.change(
-                card, Map.of(ALLERGY.name(), Optional.of(base)), RestrictionFixtures.labeled("R", ALLERGY)));
+        consortium.write(
+                A,
+                InMemoryConsortium.change(
+                        card, Map.of(ALLERGY.name(), Optional.of(base)), RestrictionFixtures.labeled("R", ALLERGY)));
 
         assertThat(checkStored(A)).containsExactly(ALLERGIC);
         assertThat(checkStored(B)).containsExactly(INCOMPLETE);
@@ -162,15 +167,20 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
 
     /** Returns the reasons of the warnings that a message's status would show for the stored order. */
     private List<String> checkStored(String member) {
-        return check(member, (warnings, access) -> new StoredEntryChecker(warnings, access, false)
-                .check(List.of("MedicationRequest/" + FhirIdAndSearchIndex.globalId(card, "MedicationRequest", "m")))
-                .byEntry()
-                .values());
+        return check(
+                member,
+                (warnings, access) -> new StoredEntryChecker(warnings, access, false)
+                        .check(List.of(
+                                "MedicationRequest/" + FhirIdAndSearchIndex.globalId(card, "MedicationRequest", "m")))
+                        .byEntry()
+                        .values());
     }
 
     private List<String> checkDraft(String member) {
-        return check(member, (warnings, access) -> warnings.open(access, card, false)
-                .check(List.of(FhirJsonCodec.read(ORDER.body().array()))));
+        return check(
+                member,
+                (warnings, access) -> warnings.open(access, card, false)
+                        .check(List.of(FhirJsonCodec.read(ORDER.body().array()))));
     }
 
     private List<String> check(
@@ -179,7 +189,8 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
                     check) {
         InMemoryConsortium.MemberNode node = consortium.member(member);
         Caller caller = new Caller(node.self().id(), Set.of("cards:read"), "staff", Instant.now());
-        return node.read(session -> check.apply(
+        return node.read(session -> check
+                .apply(
                         new WarningService(node.self()),
                         ResourceAccessPolicy.of(new ResourceRepository(session), caller, SmartScopeOperation.SEARCH))
                 .stream()

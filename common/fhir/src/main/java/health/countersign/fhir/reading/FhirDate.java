@@ -45,7 +45,9 @@ record FhirDate(LocalDateTime recorded, ChronoUnit precision, Optional<ZoneOffse
                     seconds == 60 ? 59 : seconds,
                     millis * 1_000_000);
             return Optional.of(new FhirDate(
-                    recorded, precisionOf(parts), Optional.ofNullable(parts.group(8)).map(ZoneOffset::of)));
+                    recorded,
+                    precisionOf(parts),
+                    Optional.ofNullable(parts.group(8)).map(ZoneOffset::of)));
         } catch (DateTimeException impossible) {
             return Optional.empty();
         }

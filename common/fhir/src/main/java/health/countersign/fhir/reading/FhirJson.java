@@ -108,7 +108,8 @@ public final class FhirJson {
     static JsonNode firstPresent(JsonNode holder, String... pointers) {
         for (String pointer : pointers) {
             // Most pointers are plain names, which need not be compiled.
-            JsonNode found = pointer.contains("/") || holder.isArray() ? holder.at("/" + pointer) : holder.path(pointer);
+            JsonNode found =
+                    pointer.contains("/") || holder.isArray() ? holder.at("/" + pointer) : holder.path(pointer);
             if (has(found)) {
                 return found;
             }

@@ -123,7 +123,8 @@ final class AllergyCheck<T> {
     /** Returns the allergies that only a further ingredient of an unknown brand would match. */
     private List<Item<T>> allergiesToPartners(Medication<T> medication) {
         Set<Item<T>> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        findMatches(contentOf(medication)).forEach(match -> seen.add(match.allergy().item()));
+        findMatches(contentOf(medication))
+                .forEach(match -> seen.add(match.allergy().item()));
         return findMatches(catalog.possiblePartners(medication.substance()))
                 .map(match -> match.allergy().item())
                 .filter(seen::add)

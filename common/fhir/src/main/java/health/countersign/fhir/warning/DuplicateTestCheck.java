@@ -49,14 +49,17 @@ final class DuplicateTestCheck<T> {
                 .flatMap(entry -> PerformedTest.of(entry, names).stream())
                 .sorted(Comparator.comparing(PerformedTest<T>::instant).reversed())
                 .forEach(test -> performed.add(keys.computeIfAbsent(test.name(), DuplicateTestCheck::keysOf), test));
-        orders.stream().filter(order -> order.stored().isEmpty()).forEach(order -> drafts.add(draftKeysOf(order), order));
+        orders.stream()
+                .filter(order -> order.stored().isEmpty())
+                .forEach(order -> drafts.add(draftKeysOf(order), order));
     }
 
     /** Returns the earliest day on which a result can count for one of the orders. Most results are older. */
     private static <T> String firstDayOf(List<Item<T>> orders) {
         return orders.stream()
                 .map(order -> LocalDate.parse(todayOf(order).day())
-                        .minusDays(RetestIntervals.daysOf(CodedName.of(order.resource().path("code")))
+                        .minusDays(RetestIntervals.daysOf(
+                                        CodedName.of(order.resource().path("code")))
                                 .orElse(RetestIntervals.DEFAULT_DAYS))
                         .toString())
                 .min(Comparator.naturalOrder())
@@ -141,12 +144,13 @@ final class DuplicateTestCheck<T> {
     }
 
     /**
-     * A routine test from an earlier day is repeated on purpose if the ordering organization did it, or if it belongs to
-     * the same stay. A result that the organization imported from a document was done elsewhere.
+     * A routine test from an earlier day is repeated on purpose if the ordering organization did it, or if it belongs
+     * to the same stay. A result that the organization imported from a document was done elsewhere.
      */
     private boolean isMonitoring(PerformedTest<T> test, Item<T> order) {
         RecordEntry<T> result = test.entry();
-        boolean isOwn = result.author().equals(order.author()) && !builder.record().sourceOf(result).isDocument();
+        boolean isOwn = result.author().equals(order.author())
+                && !builder.record().sourceOf(result).isDocument();
         boolean isSameStay = EntryKeys.overlap(
                 EntryKeys.targets(order.resource(), order.context(), "encounter"),
                 EntryKeys.targets(result.resource(), result.context(), "encounter"));

@@ -19,7 +19,8 @@ import java.util.Optional;
  * @param author the id of the member that signed the entry, or would sign the draft
  * @param stored is empty for a draft
  */
-record Item<T>(JsonNode resource, ReadingContext context, Reading reading, String author, Optional<RecordEntry<T>> stored) {
+record Item<T>(
+        JsonNode resource, ReadingContext context, Reading reading, String author, Optional<RecordEntry<T>> stored) {
     static <T> Item<T> of(Draft draft) {
         return new Item<>(
                 draft.resource(),

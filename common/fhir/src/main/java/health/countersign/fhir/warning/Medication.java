@@ -69,5 +69,4 @@ record Medication<T>(
                 || !other.substance.isRecognized()
                 || substance.activeKeys().equals(other.substance.activeKeys());
     }
-
 }

@@ -75,7 +75,9 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
         List<Ingredient> found = concat(scan.ingredients(), form.ingredients());
         boolean isFluid = !found.isEmpty() && found.stream().allMatch(each -> each.kind() == Ingredient.Kind.FLUID);
         // A drug can follow the strength, as in "saline 100 mL Zosyn" and "lidocaine 1% Rocephin".
-        List<String> unexplained = isFluid ? form.unknown() : scan(beforeIndication(part.formWords()), Map.of()).unknown();
+        List<String> unexplained = isFluid
+                ? form.unknown()
+                : scan(beforeIndication(part.formWords()), Map.of()).unknown();
         if (isFluid || (found.isEmpty() && scan.unknown().isEmpty())) {
             scan.unknown().addAll(unexplained);
         }
@@ -97,7 +99,9 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
 
     /** Returns the words of an instruction without its indication, which can be any text, as in "for chest pain". */
     private static List<String> beforeIndication(List<String> words) {
-        return words.stream().takeWhile(word -> !INDICATION_MARKS.contains(word)).toList();
+        return words.stream()
+                .takeWhile(word -> !INDICATION_MARKS.contains(word))
+                .toList();
     }
 
     private Scan scan(List<String> words, Map<String, List<Ingredient>> moreNames) {

@@ -32,7 +32,7 @@ record Substance(List<String> codes, List<Ingredient> ingredients, List<String> 
         return !ingredients.isEmpty() && ingredients.stream().allMatch(each -> each.kind() == Ingredient.Kind.FLUID);
     }
 
-    /** Returns the keys of the active ingredients. An ATC code repeats an ingredient that has a name, so it is left out. */
+    /** Returns the keys of the active ingredients. An ATC code repeats a named ingredient, so it is left out. */
     Set<String> activeKeys() {
         return ingredients.stream()
                 .filter(Ingredient::isActive)

@@ -63,7 +63,8 @@ public final class SubstanceCatalog {
      * "Acetaminophen (Percocet)" looks just like "acetaminophen (Tylenol)".
      */
     Substance possiblePartners(Substance named) {
-        boolean mayBeCombination = !named.names().isEmpty() && named.activeKeys().size() == 1;
+        boolean mayBeCombination =
+                !named.names().isEmpty() && named.activeKeys().size() == 1;
         List<Ingredient> partners = mayBeCombination
                 ? named.ingredients().stream()
                         .flatMap(each -> resolver.table().partnersOf(each).stream())

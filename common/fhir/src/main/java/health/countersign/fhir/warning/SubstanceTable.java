@@ -58,7 +58,9 @@ final class SubstanceTable {
 
     /** Returns the substances and classes with which an ingredient, or its class, is sold in fixed combinations. */
     List<Ingredient> partnersOf(Ingredient ingredient) {
-        return Stream.concat(Stream.of(ingredient.key()), ingredient.classes().stream().map(DrugClass::key))
+        return Stream.concat(
+                        Stream.of(ingredient.key()),
+                        ingredient.classes().stream().map(DrugClass::key))
                 .flatMap(key -> partners.getOrDefault(key, List.of()).stream())
                 .toList();
     }

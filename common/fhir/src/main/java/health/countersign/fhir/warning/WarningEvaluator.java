@@ -117,7 +117,8 @@ public final class WarningEvaluator<T> {
                 .toList();
         if (!orders.isEmpty()) {
             DuplicateTestCheck<T> check = new DuplicateTestCheck<>(loader, orders, builder);
-            orders.forEach(order -> collector.accept(order, check.check(order, true).stream().toList()));
+            orders.forEach(order ->
+                    collector.accept(order, check.check(order, true).stream().toList()));
         }
         checkLatestMeasurements(collector);
         return warnings;

@@ -44,7 +44,11 @@ public final class CdsClientAuthenticator {
     private final Map<String, TrustedClient> byIssuer = new HashMap<>();
 
     private CdsClientAuthenticator(
-            Vertx vertx, CdsHooksSettings settings, OrganizationId organization, InstantSource clock, Optional<Provider> ecdsaProvider) {
+            Vertx vertx,
+            CdsHooksSettings settings,
+            OrganizationId organization,
+            InstantSource clock,
+            Optional<Provider> ecdsaProvider) {
         this.vertx = vertx;
         this.settings = settings;
         this.organization = organization;
@@ -60,8 +64,13 @@ public final class CdsClientAuthenticator {
      * @param ecdsaProvider a provider that verifies ECDSA faster than the JDK's, if there is one
      */
     public static Future<CdsClientAuthenticator> open(
-            Vertx vertx, CdsHooksSettings settings, OrganizationId organization, InstantSource clock, Optional<Provider> ecdsaProvider) {
-        CdsClientAuthenticator authenticator = new CdsClientAuthenticator(vertx, settings, organization, clock, ecdsaProvider);
+            Vertx vertx,
+            CdsHooksSettings settings,
+            OrganizationId organization,
+            InstantSource clock,
+            Optional<Provider> ecdsaProvider) {
+        CdsClientAuthenticator authenticator =
+                new CdsClientAuthenticator(vertx, settings, organization, clock, ecdsaProvider);
         List<Future<Void>> files = new ArrayList<>();
         settings.clients().forEach((name, client) -> files.add(authenticator.trust(name, client)));
         return Future.all(files).map(authenticator);

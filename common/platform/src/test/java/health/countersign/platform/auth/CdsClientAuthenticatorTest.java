@@ -174,8 +174,8 @@ class CdsClientAuthenticatorTest {
     }
 
     private void trust(CdsHooksSettings settings) {
-        authenticator =
-                CdsClientAuthenticator.open(vertx, settings, CLINIC, () -> now, Optional.empty()).await();
+        authenticator = CdsClientAuthenticator.open(vertx, settings, CLINIC, () -> now, Optional.empty())
+                .await();
     }
 
     private Map<String, Object> claims() {

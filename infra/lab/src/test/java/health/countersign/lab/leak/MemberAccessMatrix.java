@@ -150,7 +150,8 @@ public final class MemberAccessMatrix {
         for (String path : List.of("/import-gaps", "/import-gaps/dismissal")) {
             rows.put("POST /v1/cards/:card" + path, () -> expectOnCards(path, HttpMethod.POST, parties -> 400));
         }
-        for (String path : List.of("/v1/message-gaps", "/v1/message-erasures", "/v1/message-search-keys", "/v1/message-warnings")) {
+        for (String path : List.of(
+                "/v1/message-gaps", "/v1/message-erasures", "/v1/message-search-keys", "/v1/message-warnings")) {
             rows.put("POST " + path, () -> expectOwn(HttpMethod.POST, path, 400));
         }
         // The consortium under test runs no gateway.

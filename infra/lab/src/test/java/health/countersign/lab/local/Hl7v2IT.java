@@ -165,8 +165,12 @@ class Hl7v2IT {
                         .toString())
                 .contains("clinical-warning: ")
                 .doesNotContain("Benzylpenicillin"));
-        String id = get(gateways.api(SENDER), SENDER, "/v1/trace/C2").at("/messages/0/id").asText();
-        assertThat(get(gateways.api(SENDER), SENDER, "/v1/messages/" + id).path("attention").toString())
+        String id = get(gateways.api(SENDER), SENDER, "/v1/trace/C2")
+                .at("/messages/0/id")
+                .asText();
+        assertThat(get(gateways.api(SENDER), SENDER, "/v1/messages/" + id)
+                        .path("attention")
+                        .toString())
                 .contains("clinical-warning: allergy: ", "Benzylpenicillin", "recorded by ");
     }
 

@@ -16,8 +16,8 @@ import java.util.List;
  */
 public record ClinicalWarningClient(MemberServiceConnection service) {
     /**
-     * Returns the warnings that replace a message's {@link ClinicalWarningNote notes}. Without a note, nothing is asked.
-     * The future does not fail: if the service gives no result, a warning says so.
+     * Returns the warnings that replace a message's {@link ClinicalWarningNote notes}. Without a note, nothing is
+     * asked. The future does not fail: if the service gives no result, a warning says so.
      */
     public Future<List<MessageWarning>> current(RoutingContext context, SensitiveMessageDetails message) {
         boolean hadWarning = message.warnings().contains(ClinicalWarningNote.WARNING.text());
@@ -44,7 +44,10 @@ public record ClinicalWarningClient(MemberServiceConnection service) {
                 String kind = warning.path("kind").asText();
                 boolean isUrgent = !warning.path("level").asText().equals("info");
                 String text = "%s: %s (%s)"
-                        .formatted(kind, warning.path("detail").asText(), entry.path("entry").asText());
+                        .formatted(
+                                kind,
+                                warning.path("detail").asText(),
+                                entry.path("entry").asText());
                 warnings.add(warning(ClinicalWarningNote.needsAttention(kind, isUrgent), text));
             }
         }

@@ -117,7 +117,8 @@ public record MessagesApi(
 
     private Future<ApiResponse> get(RoutingContext context) {
         return findForReading(context)
-                .compose(message -> auditedReports(context, List.of(message)).compose(reports -> reports.withClinicalWarnings(context, message)))
+                .compose(message -> auditedReports(context, List.of(message))
+                        .compose(reports -> reports.withClinicalWarnings(context, message)))
                 .map(body -> json(200, body));
     }
 

@@ -38,8 +38,11 @@ class ClinicalWarningStatusTest {
                 preferences.add(context.request().getHeader("prefer"));
             }
             if (context.normalizedPath().equals("/v1/message-warnings")) {
-                checks.add(context.request().getHeader("authorization") + " " + context.body().asString());
-                context.response().setStatusCode(currentWarnings.get().isEmpty() ? 503 : 200).end(currentWarnings.get());
+                checks.add(context.request().getHeader("authorization") + " "
+                        + context.body().asString());
+                context.response()
+                        .setStatusCode(currentWarnings.get().isEmpty() ? 503 : 200)
+                        .end(currentWarnings.get());
             } else {
                 context.next();
             }
@@ -55,7 +58,9 @@ class ClinicalWarningStatusTest {
     void listHasOnlyAFixedNoteAndCostsNoCheck() throws IOException {
         JsonNode listed = deliverOrder(WarningKind.ALLERGY);
 
-        assertThat(listed.path("attention")).extracting(JsonNode::asText).containsExactly(ClinicalWarningNote.WARNING.text());
+        assertThat(listed.path("attention"))
+                .extracting(JsonNode::asText)
+                .containsExactly(ClinicalWarningNote.WARNING.text());
         assertThat(listed.toString()).doesNotContain("penicillin", "allergy");
         assertThat(listed.path("needsReview").asBoolean()).isTrue();
         assertThat(checks).isEmpty();
@@ -64,7 +69,8 @@ class ClinicalWarningStatusTest {
 
     @Test
     void statusHasTheWarningsThatTheServiceGivesItsReaderNow() throws IOException {
-        String path = "/v1/messages/" + deliverOrder(WarningKind.ALLERGY).path("id").asText();
+        String path =
+                "/v1/messages/" + deliverOrder(WarningKind.ALLERGY).path("id").asText();
         String token = fixture.token("hospital-a", "cards:read");
 
         JsonNode status = StubService.json(fixture.http("GET", path, "", token).body());
@@ -76,7 +82,11 @@ class ClinicalWarningStatusTest {
         assertThat(status.path("warnings").toString())
                 .contains("not-checked: The record is incomplete.")
                 .doesNotContain("Open the message");
-        assertThat(checks).singleElement().asString().contains(token, "MedicationRequest/").doesNotContain("_history");
+        assertThat(checks)
+                .singleElement()
+                .asString()
+                .contains(token, "MedicationRequest/")
+                .doesNotContain("_history");
     }
 
     @Test
@@ -109,7 +119,9 @@ class ClinicalWarningStatusTest {
     }
 
     private JsonNode status(JsonNode listed) {
-        return StubService.json(fixture.http("GET", "/v1/messages/" + listed.path("id").asText(), "").body());
+        return StubService.json(
+                fixture.http("GET", "/v1/messages/" + listed.path("id").asText(), "")
+                        .body());
     }
 
     @Test
