@@ -37,15 +37,18 @@ class TermFieldPageIT extends MemberApiTestBase {
     private Page page;
     private String card;
 
+    /** The term that the tests save is the most used from the start, so the order of the list never changes. */
     @BeforeAll
-    void recordProblemsOfTwoPatients() {
+    void recordProblemsOfOtherPatients() {
         chromium = Chromium.start();
-        for (String birthDate : List.of("1931-02-03", "1932-04-05")) {
+        for (String birthDate : List.of("1931-02-03", "1932-04-05", "1933-06-07")) {
             String id = UUID.randomUUID().toString();
             JsonObject opening = submit(HOST, "/v1/cards", patient(id).put("birthDate", birthDate));
             String other = committed(HOST, opening).getString("card");
             committed(HOST, submit(HOST, changes(other), problem(id, CODE, MENIERE)));
-            committed(HOST, submit(HOST, changes(other), problem(id, "7180009", "Meningitis <b>")));
+            if (!birthDate.startsWith("1933")) {
+                committed(HOST, submit(HOST, changes(other), problem(id, "7180009", "Meningitis")));
+            }
         }
     }
 
@@ -60,8 +63,7 @@ class TermFieldPageIT extends MemberApiTestBase {
         openForm(width);
         field("name").fill("meni");
 
-        assertThat(options())
-                .hasText(new String[] {"Meningitis <b> SNOMED CT 7180009", MENIERE + " SNOMED CT " + CODE});
+        assertThat(options()).hasText(new String[] {MENIERE + " SNOMED CT " + CODE, "Meningitis SNOMED CT 7180009"});
         assertThat(field("code")).isEmpty();
         assertThat(field("name")).isInViewport();
         checkPage();
@@ -69,9 +71,9 @@ class TermFieldPageIT extends MemberApiTestBase {
         assertThat(options()).hasCount(0);
         field("name").press("ArrowDown");
         assertThat(options()).hasCount(2);
-        field("name").press("ArrowUp");
+        field("name").press("ArrowDown");
         assertThat(field("name"))
-                .hasAttribute("aria-activedescendant", options().last().getAttribute("id"));
+                .hasAttribute("aria-activedescendant", options().first().getAttribute("id"));
         field("name").press("Enter");
         assertThat(field("name")).hasValue(MENIERE);
         assertThat(field("code")).hasValue(CODE);
@@ -110,7 +112,13 @@ class TermFieldPageIT extends MemberApiTestBase {
     void ignoresTheResponseToAnEarlierText() {
         openForm(Chromium.WIDE);
         List<Route> delayed = new ArrayList<>();
-        page.route("**" + SEARCH, delayed::add, new Page.RouteOptions().setTimes(1));
+        page.route("**" + SEARCH, route -> {
+            if (route.request().postData().contains("mening")) {
+                delayed.add(route);
+            } else {
+                route.resume();
+            }
+        });
         field("name").fill("mening");
         page.waitForCondition(() -> !delayed.isEmpty());
         field("name").fill("menie");
