@@ -225,8 +225,7 @@ class ChartPageIT extends MemberApiTestBase {
         assertThat(panel.locator(".latest")).containsText(Pattern.compile("Latest: 2 mmol/L.*Dec 1, 2026"));
         assertAccessible(width);
         button(page.locator(".flowsheet"), "Older").click();
-        assertThat(panel.locator("thead .day").first())
-                .hasText(width == Chromium.WIDE ? "Dec 2, 2026" : "Dec 6, 2026");
+        assertThat(panel.locator("thead .day").first()).hasText(width == Chromium.WIDE ? "Dec 2, 2026" : "Dec 6, 2026");
         panel.locator(".value").first().click();
         assertThat(page.locator(".entry-summary")).containsText("Recorded by Hospital A");
     }
@@ -261,7 +260,8 @@ class ChartPageIT extends MemberApiTestBase {
             assertThat(phone.locator(".critical-results")).isInViewport();
             assertThat(headerHeight(phone)).isLessThanOrEqualTo(SMALL_HEIGHT / 4.0);
 
-            phone.getByLabel("Menu", new Page.GetByLabelOptions().setExact(true)).click();
+            phone.getByLabel("Menu", new Page.GetByLabelOptions().setExact(true))
+                    .click();
             phone.getByText("Deutsch").click();
 
             assertThat(phone.locator(".alert-digest")).containsText("12 Allergien");
