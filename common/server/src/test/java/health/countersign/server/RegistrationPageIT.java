@@ -167,7 +167,8 @@ class RegistrationPageIT extends MemberApiTestBase {
 
         assertThat(page.locator("h1")).hasText("Eva " + family);
         JsonObject saved = section(HOST, card, "identity").getJsonObject(0).getJsonObject("resource");
-        assertThat(saved.putNull("name").encode()).isEqualTo(stored.putNull("name").encode());
+        assertThat(saved.putNull("name").encode())
+                .isEqualTo(stored.putNull("name").encode());
         assertThat(count("family=" + former)).isEqualTo(1);
         assertThat(chromium.errors()).isEmpty();
     }
