@@ -80,7 +80,8 @@ class ClinicalTasksPageIT extends MemberApiTestBase {
         assertThat(page.locator(".allergies")).hasCount(0);
         assertThat(summary()).doesNotContain("Penicillin");
         JsonObject drafts = JsonObject.of("resources", List.of(order("draft", "Amoxicillin")));
-        assertThat(expect(200, post(HOST, "/v1/cards/" + card + "/warnings", drafts)).bodyAsString())
+        assertThat(expect(200, post(HOST, "/v1/cards/" + card + "/warnings", drafts))
+                        .bodyAsString())
                 .doesNotContain("Penicillin");
         checkEntries();
     }
