@@ -1,4 +1,5 @@
 # The patient of the start page's demonstrations, which add entries to her record. The page does not list her.
+# She shares some coded terms with the patient in trend.yaml, because forms suggest only the terms of several patients.
 name: Nora Okafor
 steps:
   - organization: hospital-a
@@ -28,9 +29,35 @@ steps:
         verificationStatus: {coding: [{system: <hl7>/allergyintolerance-verification, code: confirmed}]}
         category: [medication]
         criticality: high
-        code: {coding: [{system: <rxnorm>, code: "7980"}], text: Penicillin G}
+        code: {coding: [{system: <rxnorm>, code: "7980", display: Penicillin G}], text: Penicillin G}
         reaction: [{manifestation: [{text: Anaphylaxis}], severity: severe}]
         recordedDate: <today-1130>
+      - resourceType: Condition
+        id: <hypertension>
+        subject: *patient
+        clinicalStatus: {coding: [{system: <hl7>/condition-clinical, code: active}]}
+        code: {coding: [{system: <snomed>, code: "59621000", display: Essential hypertension}], text: Essential hypertension}
+        onsetDateTime: <today-1500>
+      - resourceType: MedicationRequest
+        id: <lisinopril>
+        subject: *patient
+        status: active
+        intent: order
+        medicationCodeableConcept: {coding: [{system: <rxnorm>, code: "29046", display: Lisinopril}], text: Lisinopril}
+        authoredOn: <today-60>
+        dosageInstruction:
+          - route: {coding: [{system: <snomed>, code: "26643006"}], text: Oral}
+            timing: {repeat: {frequency: 1, period: 1, periodUnit: d}}
+            doseAndRate: [{doseQuantity: {value: 10, unit: mg, system: <ucum>, code: mg}}]
+      - resourceType: Observation
+        id: <potassium>
+        subject: *patient
+        status: final
+        category: [{coding: [{system: <hl7>/observation-category, code: laboratory}]}]
+        code: {coding: [{system: <loinc>, code: 2823-3, display: "Potassium [Moles/volume] in Serum or Plasma"}], text: Potassium}
+        effectiveDateTime: <today-60 08:30>
+        valueQuantity: &potassium-unit {value: 4.3, unit: mmol/L, system: <ucum>, code: mmol/L}
+        referenceRange: [{low: {<<: *potassium-unit, value: 3.5}, high: {<<: *potassium-unit, value: 5.1}}]
   - organization: hospital-b
     resources:
       - <<: *visit

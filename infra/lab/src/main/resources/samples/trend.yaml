@@ -21,7 +21,7 @@ steps:
         verificationStatus: {coding: [{system: <hl7>/allergyintolerance-verification, code: confirmed}]}
         category: [medication]
         criticality: high
-        code: {coding: [{system: <rxnorm>, code: "7980"}], text: Penicillin G}
+        code: {coding: [{system: <rxnorm>, code: "7980", display: Penicillin G}], text: Penicillin G}
         reaction: [{manifestation: [{text: Anaphylaxis}], severity: severe}]
         recordedDate: <today-2400>
   - organization: clinic
@@ -36,7 +36,7 @@ steps:
         code: {coding: [{system: <snomed>, code: "44054006"}], text: Type 2 diabetes mellitus}
         onsetDateTime: <today-3300>
       - {<<: *condition, id: <hypertension>, onsetDateTime: <today-2100>,
-         code: {coding: [{system: <snomed>, code: "59621000"}], text: Essential hypertension}}
+         code: {coding: [{system: <snomed>, code: "59621000", display: Essential hypertension}], text: Essential hypertension}}
       - &order
         resourceType: MedicationRequest
         id: <metformin>
@@ -51,7 +51,7 @@ steps:
             doseAndRate: [{doseQuantity: {value: 500, unit: mg, system: <ucum>, code: mg}}]
       - <<: *order
         id: <lisinopril>
-        medicationCodeableConcept: {coding: [{system: <rxnorm>, code: "29046"}], text: Lisinopril}
+        medicationCodeableConcept: {coding: [{system: <rxnorm>, code: "29046", display: Lisinopril}], text: Lisinopril}
         dosageInstruction:
           - route: *oral
             timing: &daily {repeat: {frequency: 1, period: 1, periodUnit: d}}
@@ -92,7 +92,7 @@ steps:
       - &potassium
         <<: *creatinine
         id: <potassium-1>
-        code: {coding: [{system: <loinc>, code: 2823-3}], text: Potassium}
+        code: {coding: [{system: <loinc>, code: 2823-3, display: "Potassium [Moles/volume] in Serum or Plasma"}], text: Potassium}
         effectiveDateTime: <today-370 08:15>
         valueQuantity: &potassium-unit {value: 4.2, unit: mmol/L, system: <ucum>, code: mmol/L}
         referenceRange: [{low: {<<: *potassium-unit, value: 3.5}, high: {<<: *potassium-unit, value: 5.1}}]
