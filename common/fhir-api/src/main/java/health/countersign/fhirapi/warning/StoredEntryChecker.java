@@ -5,6 +5,7 @@ import health.countersign.domain.CardId;
 import health.countersign.fhir.warning.ClinicalWarning;
 import health.countersign.fhir.warning.WarningEvaluator;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;

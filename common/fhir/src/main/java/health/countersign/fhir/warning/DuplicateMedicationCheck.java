@@ -132,7 +132,7 @@ final class DuplicateMedicationCheck<T> {
 
     private static List<String> keysOf(Medication<?> medication) {
         Substance substance = medication.substance();
-        Set<String> active = new TreeSet<>(medication.substance().activeKeys());
+        Set<String> active = new TreeSet<>(substance.activeKeys());
         boolean isFluid = substance.isRecognized() && active.isEmpty() && substance.has(Ingredient.Kind.FLUID);
         if (isFluid || medication.item().type().equals("Immunization")) {
             return List.of();

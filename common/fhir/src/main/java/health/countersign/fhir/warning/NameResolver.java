@@ -25,6 +25,7 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
     private static final Pattern FORMULA_NUMBER = Pattern.compile("(acetaminophen|apap) ?(#|no\\.?) ?[234]\\b");
 
     private static final Pattern LEADING_NUMBER = Pattern.compile("^\\d[\\dx]*");
+
     /** An interval or a count in an instruction, such as "q6h" or "x7", or the number of a US drug application. */
     private static final Pattern NUMBERED_WORD = Pattern.compile("[qx]\\d+(h|hr|d|min)?|a?nda\\d+");
 
