@@ -2,14 +2,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fetchReadableSummary } from './download/readable.js';
+import { digest } from './hashes.js';
 
 const RESTRICTED = { meta: { security: [{ system: 'http://terminology.hl7.org/CodeSystem/v3-Confidentiality', code: 'R' }] } };
 const subject = { reference: 'Patient/p' };
 
-const entries = (resources) => resources.map(({ author = 'clinic', ...resource }, index) => (
-  { type: resource.resourceType, id: `e${index}`, version: 'v', author, resource: { id: `e${index}`, subject, ...resource } }));
+const entries = (resources) => resources.map(({ author = 'clinic', version, ...resource }, index) => (
+  { type: resource.resourceType, id: `e${index}`, version: version ?? crypto.randomUUID(), author, resource: { id: `e${index}`, subject, ...resource } }));
 
-function summary(resources, { flags = [], claims = {}, restricted = true, pending = [], name = 'Orr' } = {}) {
+function summary(resources, { flags = [], claims = {}, restricted = true, pending = [], name = 'Orr', proof } = {}) {
   const card = {
     card: 'c',
     organization: 'clinic',
@@ -21,7 +22,7 @@ function summary(resources, { flags = [], claims = {}, restricted = true, pendin
     },
   };
   const consortium = { name: (id) => id.toUpperCase(), names: (ids) => ids.join() };
-  return fetchReadableSummary({ claims, consortium, server: { ask: async () => card }, record: { cards: [card] } }, restricted);
+  return fetchReadableSummary({ claims, consortium, server: { ask: async (path) => (path.endsWith('/proof') ? proof : card) }, record: { cards: [card] } }, restricted);
 }
 
 const sectionOf = (html, title) => html.split(`<h2>${title}`)[1].split('</section>')[0].replace(/(<[^>]+>)+/g, ' ');
@@ -97,4 +98,21 @@ test('without restricted entries, the file does not show whether there are any',
   const main = async (resources, options) => (await summary([allergy('Latex'), ...resources], { restricted: false, ...options })).split('<main>')[1];
   assert.equal(await main(secret, { pending: secret, flags: ['entries-withheld'] }), await main([]));
   assert.match(sectionOf(await summary(secret), 'Current medications'), /Secret +\(confidential\)/);
+});
+
+test('an entry without a label is left out if its change is restricted, or may be', async () => {
+  const [restricted, shared] = [{ audience: { level: 'R' } }, { card: 'c' }];
+  const proof = { transactions: [{ metadata: { changes: [{ header: restricted }, { header: shared }] } }] };
+  const change = (header, text) => [RESTRICTED, {}].map((label) => allergy(label.meta ? 'Secret' : text, { ...label, version: digest('change', header) }));
+  const resources = [...change(restricted, 'Peanut'), ...change(shared, 'Latex')];
+  assert.deepEqual((await summary(resources, { restricted: false, proof })).match(/Secret|Peanut|Latex/g), ['Latex']);
+  assert.doesNotMatch(await summary(resources, { restricted: false }), /Secret|Peanut|Latex/);
+});
+
+test('a patient and a guardian get the entries that the service returns to them', async () => {
+  for (const claims of [{ patient: 'p', scope: 'patient/*.rs' }, { guardian_of: [{ patient: 'p' }], scope: 'patient/*.rs' }]) {
+    const html = await summary([allergy('Latex')], { claims });
+    assert.match(sectionOf(html, 'Allergies'), /Latex/);
+    assert.doesNotMatch(html, /restricted|class="notice"/i);
+  }
 });

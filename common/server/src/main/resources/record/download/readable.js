@@ -4,7 +4,6 @@ import { alertGroups, currentAllergies, differingValues } from '../chart/alerts.
 import { GAP_FLAG } from '../chart/import-gaps.js';
 import { describeGaps } from '../chart/notices.js';
 import { upcoming } from '../chart/visits.js';
-import { confidentiality } from '../consent-terms.js';
 import { mayRead } from '../permissions.js';
 import { ALERT_TYPES } from '../reading/alert.js';
 import { DEVICE_TYPES, isInUse } from '../reading/device.js';
@@ -19,6 +18,7 @@ import { language, words as shared } from '../words.js';
 import { htmlFile, tag } from './markup.js';
 import { groupedList, item, plain, recentSeries, resultTables } from './readable-lines.js';
 import { words } from './readable-words.js';
+import { withoutRestricted } from './unrestricted.js';
 
 /** @typedef {import('../view.js').Entry} Entry */
 /** @typedef {import('../view.js').View} View */
@@ -136,7 +136,7 @@ function notices(view, restricted) {
  * @param {View} view
  * @param {boolean} restricted false if restricted entries have been removed from the record
  */
-export function readableSummary(view, restricted) {
+function readableSummary(view, restricted) {
   const { record, consortium } = view;
   const patient = record.subject;
   const name = patientName(patient) || shared.nameless;
@@ -151,18 +151,6 @@ export function readableSummary(view, restricted) {
 }
 
 /**
- * Removes the restricted entries of a card. This happens before reconciliation, so that no line has anything from them.
- *
- * @type {(card: any) => any}
- */
-export function withoutRestricted(card) {
-  const shareable = (/** @type {Entry[]} */ entries) => entries.filter((each) => !confidentiality(each.resource));
-  const sections = Object.entries(card.sections).map(([name, each]) => [name, { ...each, entries: shareable(each.entries), unconfirmed: shareable(each.unconfirmed) }]);
-  // The notice that entries are withheld would tell a recipient that restricted entries exist.
-  return { ...card, sections: Object.fromEntries(sections), flags: card.flags.filter((/** @type {{code: string}} */ flag) => flag.code !== 'entries-withheld') };
-}
-
-/**
  * Reads the record again, so that the summary is current, the user's access is checked, and the access log has the read.
  *
  * @type {(view: View, restricted: boolean) => Promise<string>}
@@ -170,5 +158,6 @@ export function withoutRestricted(card) {
 export async function fetchReadableSummary(view, restricted) {
   const whole = await readRecord(view.server, view.record.cards[0].card);
   const unread = whole.flags.filter((/** @type {{code: string}} */ flag) => flag.code === 'card-unread').length;
-  return readableSummary(createView({ ...view, record: restricted ? whole : new PatientRecord(whole.cards.map(withoutRestricted), unread) }), restricted);
+  const record = restricted ? whole : new PatientRecord(await Promise.all(whole.cards.map((/** @type {any} */ card) => withoutRestricted(view.server, card))), unread);
+  return readableSummary(createView({ ...view, record }), restricted);
 }
