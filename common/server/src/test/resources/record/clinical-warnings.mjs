@@ -1,7 +1,7 @@
 // Tests when the page asks for clinical warnings, how it assigns them to rows, and what an override records.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkDrafts, withOverride } from './clinical-warnings/drafts.js';
+import { checkDrafts, withoutReplaced, withOverride } from './clinical-warnings/drafts.js';
 import { loadWarnings, warningsOf } from './clinical-warnings/rows.js';
 import { heading } from './clinical-warnings/warning.js';
 import { read } from './reading/reading.js';
@@ -51,6 +51,14 @@ test('a failed request is not the same as no warnings', async () => {
   assert.equal((await loadWarnings(view)).hasFailed, true);
   assert.equal(await checkDrafts(view.server, 'a', [order('new')]), null);
   assert.equal(await checkDrafts({ ask: async () => ({ results: [] }) }, 'a', [order('new')]), null);
+});
+
+test('a dose change is no duplicate of the entries that it replaces', () => {
+  const uncertain = (...ids) => ({ ...warning('duplicate-medication', ...ids), reason: 'possibly-current' });
+  const ids = [...'0123456789'];
+  const replaced = uncertain(...ids).evidence;
+  const kept = [uncertain('0', 'other'), uncertain(...ids), warning('allergy', '0'), warning('not-checked')];
+  assert.deepEqual(withoutReplaced([uncertain('0', '1'), ...kept], replaced), kept);
 });
 
 test('an override has the reason and each kind, and a notice needs none', () => {

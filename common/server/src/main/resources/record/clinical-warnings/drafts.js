@@ -9,6 +9,9 @@ import { isFinding, TIMEOUT_MILLIS } from './warning.js';
 /** @typedef {import('../view.js').View} View */
 /** @typedef {import('./warning.js').Warning} Warning */
 
+/** The service lists at most this many entries in a warning, so a full list may be incomplete. */
+const MAX_EVIDENCE = 10;
+
 /**
  * Returns the warnings of each draft, or null if the check was not possible.
  *
@@ -22,6 +25,15 @@ export async function checkDrafts(server, card, resources) {
     return null;
   }
 }
+
+/**
+ * Removes a duplicate warning that rests only on entries which the drafts replace. The service cannot know that a dispense
+ * belongs to the old dose if the dispense does not name its prescription.
+ *
+ * @type {(warnings: Warning[], replaced: import('../view.js').Entry[]) => Warning[]}
+ */
+export const withoutReplaced = (warnings, replaced) => warnings.filter(({ reason, evidence }) => reason !== 'possibly-current' || evidence.length >= MAX_EVIDENCE
+  || evidence.length === 0 || !evidence.every(({ card, type, id }) => replaced.some((each) => each.card === card && each.type === type && each.id === id)));
 
 /**
  * Returns whether a warning rests on a restricted entry. An entry that the page has not loaded counts as restricted.

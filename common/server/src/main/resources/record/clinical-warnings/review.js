@@ -6,7 +6,7 @@ import { button, quiet } from '../parts.js';
 import { parseWithPrecision } from '../reading/decimals.js';
 import { summarize } from '../reading/reading.js';
 import { words as shared } from '../words.js';
-import { checkDrafts, isRestricted, withOverride } from './drafts.js';
+import { checkDrafts, isRestricted, withoutReplaced, withOverride } from './drafts.js';
 import { failureBox, isFinding, warningBox } from './warning.js';
 import { words } from './words.js';
 
@@ -33,16 +33,19 @@ export class WarningReview {
   #view;
   #fields;
   #build;
+  #replaced;
 
   /**
    * @param {import('../view.js').View} view
    * @param {HTMLElement} fields
    * @param {(values: Values) => Write[]} build returns the drafts for the form's values. The record of the first one is checked.
+   * @param {import('../view.js').Entry[]} replaced the entries that the drafts replace without a new version
    */
-  constructor(view, fields, build) {
+  constructor(view, fields, build, replaced) {
     this.#view = view;
     this.#fields = fields;
     this.#build = build;
+    this.#replaced = replaced;
   }
 
   /**
@@ -56,8 +59,8 @@ export class WarningReview {
     status.replaceChildren(el('p', { role: 'status' }, words.checking));
     const drafts = this.#build(values);
     const warnings = await checkDrafts(this.#view.server, drafts[0].card, drafts.map(({ resource }) => resource));
-    this.#warnings = warnings ?? [];
-    if (warnings?.every((each) => each.length === 0)) return true;
+    this.#warnings = warnings?.map((each) => withoutReplaced(each, this.#replaced)) ?? [];
+    if (warnings && this.#warnings.every((each) => each.length === 0)) return true;
     status.replaceChildren();
     this.#show(el('h3', {}, words.notSavedYet), this.#draftList(drafts), !warnings && failureBox(), quiet(words.limits), this.#reasonField());
     return false;

@@ -90,6 +90,7 @@ export function doseForm(entry, view) {
     title: words.titles.dose,
     reason: 'dose changed',
     entries: scope.entries,
+    replaced: membersOf(entry, view).map((member) => member.entry).filter(({ type }) => type === 'MedicationDispense'),
     hasWarnings: true,
     fields: [
       allergyLine(view),

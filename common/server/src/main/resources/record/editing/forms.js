@@ -22,6 +22,7 @@ import { submissionOf } from './writes.js';
  * @property {(values: Values) => Errors} [check]
  * @property {(values: Values, context: Context) => Write[]} writes returns the new entries and versions, the most important first
  * @property {Entry[]} [entries] the entries of which the form writes new versions
+ * @property {Entry[]} [replaced] the entries that the form replaces without a new version, such as the dispenses of an old dose
  * @property {boolean} [hasWarnings] whether the service is asked for clinical warnings before saving
  * @property {(writes: Write[]) => Promise<import('../change.js').Submission>} [send] replaces the submission through the REST API
  */
@@ -51,9 +52,9 @@ export const contextOf = (view, signed) => ({ user: currentUser(view), now: new 
 export const patientLine = ({ record }) => record.patient && el('p', { class: 'form-patient' }, `${words.patient}: `, el('strong', {}, record.title(record.patient)));
 
 /** @type {(view: View, form: Form) => void} */
-export function openForm(view, { title, submit, reason, fields, check, writes, entries = [], hasWarnings, send }) {
+export function openForm(view, { title, submit, reason, fields, check, writes, entries = [], replaced = [], hasWarnings, send }) {
   const content = el('div', { class: 'fields' }, fields);
-  const review = hasWarnings ? new WarningReview(view, content, (values) => writes(values, contextOf(view))) : undefined;
+  const review = hasWarnings ? new WarningReview(view, content, (values) => writes(values, contextOf(view)), replaced) : undefined;
   changeDialog(view, {
     title,
     submit,
