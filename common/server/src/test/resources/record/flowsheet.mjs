@@ -1,12 +1,14 @@
 // Tests how results are arranged in the flowsheet, and what the filter of a list finds.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { criticalResults } from './chart/critical-results.js';
 import { withoutUnassessed } from './clinical-warnings/rows.js';
 import { createSearch } from './filter/search.js';
 import { languages as filterLanguages } from './filter/words.js';
 import { columnsOf, latestOutside } from './flowsheet/columns.js';
 import { flowsheetRows, groupByPanel } from './flowsheet/panels.js';
 import { searchText } from './flowsheet/sections.js';
+import { needsUnassessedCaption } from './flowsheet/table.js';
 import { languages } from './flowsheet/words.js';
 import { Record } from './record.js';
 
@@ -130,6 +132,25 @@ test('the filter finds a test by its panel, and by an earlier value in words', (
 
 test('a warning removes only the mark "not assessed"', () => {
   assert.deepEqual(['not assessed', 'Systolic: normal; other values not assessed', 'high'].map(withoutUnassessed), ['', 'Systolic: normal', 'high']);
+});
+
+test('a caption replaces the marks "not assessed" only if every latest value of a short table has the mark', () => {
+  const hasCaption = (...resources) => {
+    const record = recordOf(resources);
+    return needsUnassessedCaption(flowsheetRows(record), record);
+  };
+  const unassessed = Array.from({ length: 21 }, (_, index) => result(`r${index}`, `Test ${index}`, MONDAY));
+  const inRange = result('k', 'Potassium', MONDAY, { referenceRange: [{ low: { value: 0, unit: 'mmol/L' }, high: { value: 5, unit: 'mmol/L' } }] });
+  assert.deepEqual([1, 2, 20, 21].map((count) => hasCaption(...unassessed.slice(0, count))), [false, true, true, false]);
+  assert.equal(hasCaption(...unassessed.slice(0, 2), inRange), false);
+});
+
+test('the critical results include a recent vital sign at an emergency threshold, and list each result once', () => {
+  const record = recordOf([result('k', 'Potassium', MONDAY, flagged('HH')), result('pulse', 'Pulse', MONDAY, flagged('HH')),
+    result('oxygen', 'Oxygen saturation', MONDAY), result('old', 'Temperature', MONDAY)]);
+  const warned = (id, level) => [`a/Observation/${id}`, [{ kind: 'emergency-vital-sign', level, detail: id }]];
+  const byEntry = new Map([warned('pulse', 'critical'), warned('oxygen', 'critical'), warned('old', 'info')]);
+  assert.deepEqual(criticalResults(record, { byEntry }).map(({ entry, isAtThreshold }) => `${entry.id} ${isAtThreshold}`).sort(), ['k false', 'oxygen true', 'pulse true']);
 });
 
 test('both languages have the same texts', () => {

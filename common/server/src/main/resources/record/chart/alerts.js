@@ -1,6 +1,7 @@
 // The part of the banner that nobody may overlook: critical results, flags, directives, pregnancy, implants, allergies and doubts about identity.
 
 import { currentEntries } from '../attribution.js';
+import { followWarnings } from '../clinical-warnings/rows.js';
 import { el } from '../element.js';
 import { name } from '../entry.js';
 import { tabLink } from '../parts.js';
@@ -8,13 +9,14 @@ import { mayRead } from '../permissions.js';
 import { ALERT_TYPES, isAlert } from '../reading/alert.js';
 import { DEVICE_TYPES } from '../reading/device.js';
 import { distinct, join } from '../reading/json.js';
-import { formatResult, formatResultTime, interpretResult } from '../reading/observation.js';
+import { formatResult, formatResultTime } from '../reading/observation.js';
 import { currentPregnancyTest } from '../reading/pregnancy.js';
 import { summarize } from '../reading/reading.js';
 import { isEnteredInError } from '../reading/status.js';
 import { group } from '../record.js';
 import { mayLackEntries } from '../warnings.js';
 import { words } from '../words.js';
+import { criticalBox, criticalResults } from './critical-results.js';
 import { labels } from './words.js';
 
 /** @typedef {import('../view.js').Entry & {awaiting?: string[]}} Entry */
@@ -83,18 +85,6 @@ function allergies(shown, view) {
     allergyStatus(view, shown.length > 0),
   ];
 }
-
-/**
- * Returns the critical results that no later result displaces.
- *
- * @type {(view: View) => Entry[]}
- */
-const criticalResults = ({ record }) => record.reconciled.series().filter(({ severity }) => severity === 'critical')
-  .flatMap(({ latest, concurrent }) => [latest, ...concurrent]).filter((each) => record.read(each).severity === 'critical');
-
-/** @type {(entry: Entry, view: View) => HTMLElement} */
-const criticalItem = (entry, view) => el('li', {}, name(entry, view), el('span', { class: 'reaction' },
-  `: ${join(', ', [formatResult(entry.resource), interpretResult(entry.resource, view.record.subject).text, formatResultTime(entry.resource)])}`));
 
 /**
  * Returns the values that differ from the newest of several Observations, each with the last time at which it was recorded.
@@ -168,42 +158,54 @@ function identityReminder({ record }) {
 }
 
 /**
- * Returns one line that counts the contents of the alert bar, and leads to it.
+ * Returns the chips that count the contents of the alert bar.
  *
- * @type {(counts: {critical: number, alerts: number}, allergens: Entry[], view: View) => HTMLElement | undefined}
+ * @type {(counts: {critical: number, alerts: number}, allergens: Entry[], view: View) => HTMLElement[]}
  */
-function digestOf({ critical, alerts }, allergens, view) {
+function digestChips({ critical, alerts }, allergens, view) {
   const { record } = view;
   const isUnknown = allergens.length === 0 && record.reads('medical') && mayRead(view.claims, 'AllergyIntolerance') && mayLackEntries(record, 'AllergyIntolerance');
   /** @type {(tone: string, text: string, rest?: string) => HTMLElement} */
   const chip = (tone, text, rest) => el('span', { 'data-tone': tone }, el('strong', {}, text), rest && el('span', {}, `: ${rest}`), ' ');
-  const chips = [
+  return /** @type {HTMLElement[]} */ ([
     critical > 0 && chip('critical', labels.digest.critical(critical)),
     alerts > 0 && chip('warn', labels.digest.alerts(alerts)),
     allergens.length > 0 && chip('bad', labels.digest.allergies(allergens.length), allergens.map((each) => join(' ', [record.title(each), ...record.read(each).labels.map((text) => `(${text})`)])).join(', ')),
     isUnknown && chip('warn', labels.digest.allergiesUnknown),
     identityReminder(view) && chip('warn', labels.digest.identity),
-  ].filter(Boolean);
-  if (chips.length === 0) return undefined;
-  const link = tabLink(chips, record.reads('medical') ? 'summary' : 'billing');
-  link.className = 'alert-digest screen';
-  link.addEventListener('click', () => scrollTo(0, 0));
-  return link;
+  ].filter(Boolean));
 }
 
 /**
- * Returns the alert bar, and the digest that stands for it in the header of a phone.
+ * Returns the alert bar, and the digest that stands for it in the header of a phone. The digest may be empty.
  *
- * @type {(view: View) => {bar: HTMLElement, digest?: HTMLElement}}
+ * @param {View} view
+ * @param {() => void} onChange is called when the clinical warnings have arrived, which can add critical results to both
+ * @returns {{bar: HTMLElement, digest: HTMLElement}}
  */
-export function alertBar(view) {
-  if (view.record.isErased) return { bar: el('div', { class: 'alert-bar' }) };
-  const [critical, alerts, reminder] = [criticalResults(view), alertGroups(view), identityReminder(view)];
-  const allergens = firstOfEach(currentAllergies(view), (each) => `${view.record.title(each)} ${summarize(view.record.read(each))}`);
-  const bar = el('div', { class: 'alert-bar' },
-    critical.length > 0 && el('div', { class: 'alarm warning critical-results' }, el('h2', {}, labels.criticalResults), el('ul', {}, critical.map((each) => criticalItem(each, view)))),
+export function alertBar(view, onChange) {
+  const { record } = view;
+  const bar = el('div', { class: 'alert-bar' });
+  const digest = tabLink('', record.reads('medical') ? 'summary' : 'billing');
+  digest.className = 'alert-digest screen';
+  digest.addEventListener('click', () => scrollTo(0, 0));
+  if (record.isErased) return { bar, digest };
+  const [alerts, reminder] = [alertGroups(view), identityReminder(view)];
+  const allergens = firstOfEach(currentAllergies(view), (each) => `${record.title(each)} ${summarize(record.read(each))}`);
+  bar.append(...[
     alerts.length > 0 && el('div', { class: 'notice warning flags' }, el('h2', {}, labels.alerts), el('ul', {}, alerts.map((entries) => alertItem(entries, view)))),
     allergies(allergens, view),
-    reminder && el('p', { class: 'notice screen identity-reminder' }, el('strong', {}, reminder)));
-  return { bar, digest: digestOf({ critical: critical.length, alerts: alerts.length }, allergens, view) };
+    reminder && el('p', { class: 'notice screen identity-reminder' }, el('strong', {}, reminder)),
+  ].flat().filter(Boolean));
+  followWarnings(view, (warnings) => {
+    const critical = criticalResults(record, warnings);
+    const [shown, box] = [bar.querySelector('.critical-results'), critical.length > 0 ? criticalBox(critical, view) : null];
+    // An unchanged box stays, so that it keeps the focus.
+    if (shown?.textContent !== box?.textContent) {
+      shown?.remove();
+      if (box) bar.prepend(box);
+    }
+    digest.replaceChildren(...digestChips({ critical: critical.length, alerts: alerts.length }, allergens, view));
+  }).then(onChange);
+  return { bar, digest };
 }

@@ -96,21 +96,29 @@ function reachability({ record, consortium }, patient) {
  * Keeps the alerts in the fixed part of the banner if they fit. Otherwise they scroll with the page, and are never cut off.
  * On a phone, the fixed part has only their digest.
  *
- * @type {(core: HTMLElement, alerts: ReturnType<typeof alertBar>, signal: AbortSignal) => void}
+ * @type {(core: HTMLElement, alerts: ReturnType<typeof alertBar>) => void}
  */
-function placeAlerts(core, { bar, digest }, signal) {
-  const place = () => {
-    const isPhone = matchMedia(PHONE).matches;
-    const isFixed = core.contains(bar);
-    const fits = !isPhone && core.offsetHeight + (isFixed ? 0 : bar.offsetHeight) <= innerHeight * MAX_FIXED_SHARE;
-    if (isFixed && !fits) core.after(bar);
-    else if (!isFixed && fits) core.append(bar);
-    if (!isPhone) digest?.remove();
-    else if (digest && !core.contains(digest)) core.append(digest);
-  };
-  place();
-  requestAnimationFrame(place);
-  addEventListener('resize', place, { signal });
+function placeAlerts(core, { bar, digest }) {
+  const isPhone = matchMedia(PHONE).matches;
+  const isFixed = core.contains(bar);
+  const fits = !isPhone && core.offsetHeight + (isFixed ? 0 : bar.offsetHeight) <= innerHeight * MAX_FIXED_SHARE;
+  if (isFixed && !fits) core.after(bar);
+  else if (!isFixed && fits) core.append(bar);
+  if (!isPhone || !digest.textContent) digest.remove();
+  else if (!core.contains(digest)) core.append(digest);
+}
+
+/**
+ * Returns the heading with the patient's name. On a phone, a very long name has its family name on the second line, where the
+ * given names cannot push it out.
+ *
+ * @type {(text: string, patient: Json) => HTMLElement}
+ */
+function nameHeading(text, patient) {
+  const starts = many(patient.name).map(({ family }) => (textOf(family) ? text.lastIndexOf(` ${textOf(family)}`) : -1));
+  const split = starts.find((index) => index > 0) ?? text.lastIndexOf(' ');
+  if (text.length <= 2 * MAX_SHORT_NAME || split <= 0) return el('h1', { tabindex: '-1', class: text.length > MAX_SHORT_NAME ? 'long' : '' }, text);
+  return el('h1', { tabindex: '-1', class: 'long' }, el('span', {}, text.slice(0, split)), ' ', el('span', {}, text.slice(split + 1)));
 }
 
 /** @type {(view: View) => HTMLElement} */
@@ -119,12 +127,14 @@ export function banner(view) {
   const entry = record.patient;
   const patient = entry?.resource ?? {};
   const heading = record.isErased ? words.erased : patientName(patient) || (isLocked(record) ? words.lockedRecord : words.nameless);
-  const alerts = alertBar(view);
-  const core = el('div', { class: 'banner-core' },
-    el('h1', { tabindex: '-1', class: join(' ', [heading.length > MAX_SHORT_NAME && 'long', heading.length > 2 * MAX_SHORT_NAME && 'very-long']) }, heading), demographics(view, patient), verificationBadge(view), alerts.bar);
+  const place = () => placeAlerts(core, alerts);
+  const alerts = alertBar(view, place);
+  const core = el('div', { class: 'banner-core' }, nameHeading(heading, patient), demographics(view, patient), verificationBadge(view), alerts.bar);
   const person = el('section', { class: 'person', 'aria-label': heading }, core,
     emergencyNotices(view), privacyNotices(view), identityWarnings(view), importGapNotice(view), recordNotices(record),
     el('div', { class: 'about' }, reachability(view, patient), entry && contactDetails(view, entry)));
-  placeAlerts(core, alerts, view.signal);
+  place();
+  requestAnimationFrame(place);
+  addEventListener('resize', place, { signal: view.signal });
   return person;
 }

@@ -5,7 +5,7 @@ import { name } from '../entry.js';
 import { distinct } from '../reading/json.js';
 import { formatResult } from '../reading/observation.js';
 import { entryKey, warningsPlace } from './rows.js';
-import { failureBox, heading, isFinding, warningBox } from './warning.js';
+import { failureBox, heading, isEmergency, isFinding, warningBox } from './warning.js';
 import { words } from './words.js';
 
 /** @typedef {import('../view.js').Entry} Entry */
@@ -16,7 +16,9 @@ import { words } from './words.js';
 function entryList(view, types, { byEntry }) {
   /** @type {Entry[]} */
   const entries = byEntry.size > 0 ? view.record.of(...types) : [];
-  const rows = entries.map((entry) => ({ entry, findings: byEntry.get(entryKey(entry))?.filter((each) => isFinding(each) && each.level !== 'info') ?? [] }))
+  // The banner shows an emergency already. A patient also needs the advice below this list.
+  const isListed = (/** @type {import('./warning.js').Warning} */ warning) => isFinding(warning) && warning.level !== 'info' && (view.isPatient || !isEmergency(warning));
+  const rows = entries.map((entry) => ({ entry, findings: byEntry.get(entryKey(entry))?.filter(isListed) ?? [] }))
     .filter(({ findings }) => findings.length > 0);
   const isCritical = rows.some(({ findings }) => findings.some(({ level }) => level === 'critical'));
   return rows.length > 0 && el('div', { class: 'clinical-warning warning-overview', 'data-level': isCritical ? 'critical' : 'warning' },

@@ -70,17 +70,17 @@ export function warningsOf(entry, { byEntry }) {
  * Calls a function now and when the warnings arrive. After a redraw, the first call has the previous warnings, so that a
  * warning does not disappear for a moment.
  *
- * @type {(view: View, show: (warnings: RecordWarnings) => void) => void}
+ * @type {(view: View, show: (warnings: RecordWarnings) => void) => Promise<void>}
  */
-function followWarnings(view, show) {
+export function followWarnings(view, show) {
   show(view.memory.get(MEMORY_KEY) ?? NONE);
-  loadWarnings(view).then(show);
+  return loadWarnings(view).then(show);
 }
 
 /**
  * Calls a function with the findings about an entry, now and when the warnings arrive.
  *
- * @type {(entry: Entry, view: View, show: (findings: Warning[]) => void) => void}
+ * @type {(entry: Entry, view: View, show: (findings: Warning[]) => void) => Promise<void>}
  */
 export const followFindings = (entry, view, show) => followWarnings(view,
   (warnings) => show(warningsOf(entry, warnings).filter((each) => isFinding(each) && each.level !== 'info')));

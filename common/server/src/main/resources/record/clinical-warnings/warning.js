@@ -21,6 +21,13 @@ export const TIMEOUT_MILLIS = 15_000;
 export const isFinding = ({ kind }) => kind !== NOT_CHECKED;
 
 /**
+ * Returns whether a warning reports a recent vital sign at an emergency threshold. The banner lists these vital signs.
+ *
+ * @type {(warning: Warning) => boolean}
+ */
+export const isEmergency = ({ kind, level }) => kind === 'emergency-vital-sign' && level === 'critical';
+
+/**
  * Returns the translated heading of a warning. A newer service may return a kind that this page does not know.
  *
  * @type {(warning: Pick<Warning, 'kind' | 'reason' | 'level'>) => string}

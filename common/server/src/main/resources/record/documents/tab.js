@@ -113,9 +113,21 @@ const item = (row, view) => el('div', { class: 'document-row' },
     el('div', {}, facts(row, view)), !row.isSuperseded && preview(row.entry), source(row.entry, view)),
   button(words.open, () => open(row, view), { 'aria-label': `${words.open}: ${view.record.title(row.entry)}`, 'data-key': `open ${row.entry.id}` }));
 
+/**
+ * Returns a button that adds a document. In the single line of an empty section, a phone has room only for its short label.
+ *
+ * @type {(view: View, kind: 'note' | 'file') => HTMLElement | null}
+ */
+function addDocumentButton(view, kind) {
+  const add = addButton(view, kind);
+  add?.setAttribute('aria-label', add.textContent ?? '');
+  add?.setAttribute('data-short', words.shortLabels[kind]);
+  return add;
+}
+
 /** @param {View} view */
 export function documentsTab(view) {
-  const buttons = [addButton(view, 'note'), addButton(view, 'file')].filter(Boolean);
+  const buttons = [addDocumentButton(view, 'note'), addDocumentButton(view, 'file')].filter(Boolean);
   const none = mayLackEntries(view.record) || view.isLimited ? pageWords.noneShown : words.none;
   return part(words.title,
     buttons.length > 0 && el('p', { class: 'buttons document-actions' }, buttons),

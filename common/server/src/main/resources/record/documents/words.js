@@ -4,7 +4,8 @@ import { language } from '../words.js';
 
 const en = {
   title: 'Documents',
-  none: 'No documents recorded.',
+  none: 'None recorded.',
+  shortLabels: { note: '+ Note', file: '+ File' },
   undated: 'No date',
   writtenAndAdded: (/** @type {string} */ written, /** @type {string} */ added) => `Written ${written}, added ${added}`,
   open: 'Open',
@@ -41,7 +42,8 @@ const en = {
 /** @type {typeof en} */
 const de = {
   title: 'Dokumente',
-  none: 'Keine Dokumente erfasst.',
+  none: 'Keine erfasst.',
+  shortLabels: { note: '+ Notiz', file: '+ Datei' },
   undated: 'Ohne Datum',
   writtenAndAdded: (written, added) => `Verfasst am ${written}, hinzugefügt am ${added}`,
   open: 'Öffnen',

@@ -36,12 +36,15 @@ export class TestRow {
   #corrected;
   /** The labels that tell this test from others of the same name. */
   #identity;
+  #hasCaption;
 
   /**
    * @param {Series} series
    * @param {View} view
+   * @param {boolean} hasCaption whether the table's caption replaces the marks "not assessed"
    */
-  constructor(series, view) {
+  constructor(series, view, hasCaption) {
+    this.#hasCaption = hasCaption;
     this.#series = series;
     this.#view = view;
     this.#latest = new Set([series.latest, ...series.concurrent]);
@@ -113,7 +116,7 @@ export class TestRow {
     const remarks = join(', ', [remark, isEarlier && this.#view.record.read(entry).notes.length > 0 && words.hasComment]);
     const content = !isEarlier && isLong(entry) ? words.seeBelow : valueText(entry.resource, MAX_CELL_LENGTH);
     return el('div', { class: join(' ', ['measurement', isEarlier && 'earlier', this.#corrected.has(entry) && 'replaced']) },
-      resultValue(entry, this.#view, { isEarlier, content }), ' ',
+      resultValue(entry, this.#view, { omitsUnassessed: isEarlier || this.#hasCaption, content }), ' ',
       labelsOf(entry, this.#view).filter((text) => !this.#identity.includes(text)).map(label), hasOtherUnit && label(words.otherUnit), remarks && el('small', {}, remarks));
   }
 

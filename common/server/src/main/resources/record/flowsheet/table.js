@@ -5,7 +5,9 @@ import { labels } from '../chart/words.js';
 import { el } from '../element.js';
 import { name } from '../entry.js';
 import { button } from '../parts.js';
+import { interpretResult } from '../reading/observation.js';
 import { formatDate, formatDateTime } from '../reading/time.js';
+import { terms } from '../reading/words.js';
 import { columnsOf } from './columns.js';
 import { TestRow } from './row.js';
 import { words } from './words.js';
@@ -20,6 +22,18 @@ import { words } from './words.js';
  * @property {boolean} isPaged whether the user can turn to older columns
  * @property {boolean} hasPanels whether the section has tests that belong to a panel
  */
+
+/** In a longer table, the caption would be too far from the last rows. */
+const MAX_CAPTIONED_TESTS = 20;
+
+/**
+ * Returns whether one caption can replace the marks "not assessed". That requires the mark on every latest value, because a
+ * value without it would otherwise look like its normal neighbors.
+ *
+ * @type {(rows: Row[], record: View['record']) => boolean}
+ */
+export const needsUnassessedCaption = (rows, record) => rows.length > 1 && rows.length <= MAX_CAPTIONED_TESTS && rows.every(({ series }) => [series.latest, ...series.concurrent]
+  .every(({ resource }) => interpretResult(resource, record.subject).text === terms.notAssessed));
 
 /** @type {(column: Column, view: View) => HTMLElement} */
 function columnHeading({ date, cells }, view) {
@@ -48,7 +62,8 @@ const pageButtons = (key, turn) => [
 export function panelTable(rows, total, { width, isPaged, hasPanels }, view) {
   const [{ panel, panelKey, category }] = rows;
   const columns = columnsOf(rows.map(({ series }) => series));
-  const tests = rows.map(({ series }) => new TestRow(series, view));
+  const caption = needsUnassessedCaption(rows, view.record) ? [el('caption', {}, words.unassessed)] : [];
+  const tests = rows.map(({ series }) => new TestRow(series, view, caption.length > 0));
   const memoryKey = `flowsheet ${category} ${panelKey}`;
   const lastPage = isPaged ? Math.ceil(columns.length / width) - 1 : 0;
   const table = el('table', { 'aria-label': panel ? view.record.title(panel) : labels.categories[category] });
@@ -56,7 +71,7 @@ export function panelTable(rows, total, { width, isPaged, hasPanels }, view) {
   let page = Math.min(lastPage, rows.length === total ? view.memory.get(memoryKey) ?? 0 : 0);
   const draw = () => {
     const shown = columns.slice(page * width, (page + 1) * width);
-    table.replaceChildren(el('thead', {}, el('tr', {}, el('th', { scope: 'col' }, labels.test), shown.map((column) => columnHeading(column, view)))),
+    table.replaceChildren(...caption, el('thead', {}, el('tr', {}, el('th', { scope: 'col' }, labels.test), shown.map((column) => columnHeading(column, view)))),
       el('tbody', {}, tests.map((test) => test.draw(shown, page === 0))));
     position.textContent = words.times([...new Set([page * width + 1, page * width + shown.length])].join('–'), columns.length);
     buttons.forEach((each, index) => each.setAttribute('aria-disabled', String(page === index * lastPage)));

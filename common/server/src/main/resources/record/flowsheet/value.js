@@ -34,17 +34,17 @@ export function valueText(observation, maxLength = MAX_LENGTH) {
  *
  * @param {Entry} entry
  * @param {View} view
- * @param {{isEarlier?: boolean, content?: unknown}} [options] An earlier value has no mark "not assessed", which would fill its
- *     row. The content replaces the text of the value.
+ * @param {{omitsUnassessed?: boolean, content?: unknown}} [options] whether to omit the mark "not assessed", and the content that
+ *     replaces the text of the value
  */
-export function resultValue(entry, view, { isEarlier = false, content = valueText(entry.resource) } = {}) {
+export function resultValue(entry, view, { omitsUnassessed = false, content = valueText(entry.resource) } = {}) {
   const { text, severity } = interpretResult(entry.resource, view.record.subject);
   const value = el('button', { type: 'button', class: 'name value', 'data-key': entry.id, onclick: () => openEntry(entry, view) }, content);
   const flag = el('span', { class: 'flag' });
   const result = el('div', {}, value, ' ', flag);
   followFindings(entry, view, (findings) => {
     const isWarned = findings.length > 0;
-    flag.textContent = join('; ', [isWarned || isEarlier ? withoutUnassessed(text) : text, isWarned && words.seeWarning]);
+    flag.textContent = join('; ', [isWarned || omitsUnassessed ? withoutUnassessed(text) : text, isWarned && words.seeWarning]);
     result.className = join(' ', ['result', findings.some(({ level }) => level === 'critical') ? 'critical' : severity ?? (isWarned && 'abnormal')]);
   });
   return result;

@@ -19,7 +19,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -184,7 +185,16 @@ class ChartPageIT extends MemberApiTestBase {
 
     @Test
     void showsDangerThatNoSourceHasFlagged() throws IOException {
-        openCase("cases/chart", "08-danger-without-range");
+        // By the service's clock, the warning about a vital sign is critical for only 30 days.
+        Instant measured = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+        String bundle = readCase("cases/chart", "08-danger-without-range");
+        openBundle(bundle.replace("2026-12-30T08:00:00Z", measured.toString()));
+        assertThat(page.locator(".banner-core .critical-results li")).hasCount(2);
+        assertThat(page.locator(".critical-results")).containsText("240/140 mmHg, emergency threshold reached");
+        assertThat(page.locator(".critical-results")).not().containsText("not assessed");
+        page.setViewportSize(Chromium.NARROW, HEIGHT);
+        assertThat(page.locator(".alert-digest")).hasText("2 critical");
+        page.setViewportSize(Chromium.WIDE, HEIGHT);
         assertRow(LABORATORY, "Potassium", "7.9 mmol/L above range");
         assertThat(summary("Vital signs").locator(".result.critical").filter(having("240/140")))
                 .hasText("240/140 mmHg see warning");
@@ -210,6 +220,10 @@ class ChartPageIT extends MemberApiTestBase {
         assertThat(empty).containsText("None recorded.");
         assertThat(button(empty, "Add vital signs")).isVisible();
         assertThat(empty.boundingBox().height).isLessThan(50);
+        assertAccessible(width);
+        Locator documents = record.section("Documents", "Documents");
+        assertThat(button(documents, "Upload file")).isVisible();
+        assertThat(documents.boundingBox().height).isLessThan(50);
         assertAccessible(width);
     }
 
@@ -258,6 +272,8 @@ class ChartPageIT extends MemberApiTestBase {
             phone.navigate(address("card=" + card));
             assertThat(phone.locator(".alert-digest")).containsText(Pattern.compile("1 critical.*12 allergies"));
             assertThat(phone.locator(".critical-results")).isInViewport();
+            assertThat(phone.locator("h1 span"))
+                    .hasText(new String[] {"Maria Magdalena", "Wolfeschlegelsteinhausen-" + patient});
             assertThat(headerHeight(phone)).isLessThanOrEqualTo(SMALL_HEIGHT / 4.0);
 
             phone.getByLabel("Menu", new Page.GetByLabelOptions().setExact(true))
@@ -347,8 +363,15 @@ class ChartPageIT extends MemberApiTestBase {
     }
 
     private static void openCase(String folder, String name) throws IOException {
-        Path file = SampleDataLocator.sharedPath(folder).resolve(name + ".json");
-        List<JsonObject> resources = new JsonObject(Files.readString(file))
+        openBundle(readCase(folder, name));
+    }
+
+    private static String readCase(String folder, String name) throws IOException {
+        return Files.readString(SampleDataLocator.sharedPath(folder).resolve(name + ".json"));
+    }
+
+    private static void openBundle(String bundle) {
+        List<JsonObject> resources = new JsonObject(bundle)
                 .getJsonArray("entry").stream()
                         .map(JsonObject.class::cast)
                         .map(entry -> entry.getJsonObject("resource")
