@@ -2,15 +2,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fetchReadableSummary } from './download/readable.js';
-import { digest } from './hashes.js';
 
 const RESTRICTED = { meta: { security: [{ system: 'http://terminology.hl7.org/CodeSystem/v3-Confidentiality', code: 'R' }] } };
 const subject = { reference: 'Patient/p' };
 
-const entries = (resources) => resources.map(({ author = 'clinic', version, ...resource }, index) => (
-  { type: resource.resourceType, id: `e${index}`, version: version ?? crypto.randomUUID(), author, resource: { id: `e${index}`, subject, ...resource } }));
+const entries = (resources) => resources.map(({ author = 'clinic', restricted, ...resource }, index) => (
+  { type: resource.resourceType, id: `e${index}`, version: 'v', author, restricted, resource: { id: `e${index}`, subject, ...resource } }));
 
-function summary(resources, { flags = [], claims = {}, restricted = true, pending = [], name = 'Orr', proof } = {}) {
+function summary(resources, { flags = [], claims = {}, restricted = true, pending = [], name = 'Orr' } = {}) {
   const card = {
     card: 'c',
     organization: 'clinic',
@@ -22,7 +21,7 @@ function summary(resources, { flags = [], claims = {}, restricted = true, pendin
     },
   };
   const consortium = { name: (id) => id.toUpperCase(), names: (ids) => ids.join() };
-  return fetchReadableSummary({ claims, consortium, server: { ask: async (path) => (path.endsWith('/proof') ? proof : card) }, record: { cards: [card] } }, restricted);
+  return fetchReadableSummary({ claims, consortium, server: { ask: async () => card }, record: { cards: [card] } }, restricted);
 }
 
 const sectionOf = (html, title) => html.split(`<h2>${title}`)[1].split('</section>')[0].replace(/(<[^>]+>)+/g, ' ');
@@ -100,13 +99,9 @@ test('without restricted entries, the file does not show whether there are any',
   assert.match(sectionOf(await summary(secret), 'Current medications'), /Secret +\(confidential\)/);
 });
 
-test('an entry without a label is left out if its change is restricted, or may be', async () => {
-  const [restricted, shared] = [{ audience: { level: 'R' } }, { card: 'c' }];
-  const proof = { transactions: [{ metadata: { changes: [{ header: restricted }, { header: shared }] } }] };
-  const change = (header, text) => [RESTRICTED, {}].map((label) => allergy(label.meta ? 'Secret' : text, { ...label, version: digest('change', header) }));
-  const resources = [...change(restricted, 'Peanut'), ...change(shared, 'Latex')];
-  assert.deepEqual((await summary(resources, { restricted: false, proof })).match(/Secret|Peanut|Latex/g), ['Latex']);
-  assert.doesNotMatch(await summary(resources, { restricted: false }), /Secret|Peanut|Latex/);
+test('an entry without a label is left out if its change is restricted', async () => {
+  const resources = [allergy('Peanut', { restricted: true }), allergy('Latex')];
+  assert.deepEqual((await summary(resources, { restricted: false })).match(/Peanut|Latex/g), ['Latex']);
 });
 
 test('a patient and a guardian get the entries that the service returns to them', async () => {

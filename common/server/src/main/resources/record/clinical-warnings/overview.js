@@ -18,13 +18,16 @@ function entryList(view, types, { byEntry }) {
   const entries = byEntry.size > 0 ? view.record.of(...types) : [];
   // The banner shows an emergency already. A patient also needs the advice below this list.
   const isListed = (/** @type {import('./warning.js').Warning} */ warning) => isFinding(warning) && warning.level !== 'info' && (view.isPatient || !isEmergency(warning));
-  const rows = entries.map((entry) => ({ entry, findings: byEntry.get(entryKey(entry))?.filter(isListed) ?? [] }))
+  const warned = entries.map((entry) => ({ entry, findings: byEntry.get(entryKey(entry))?.filter(isListed) ?? [] }))
     .filter(({ findings }) => findings.length > 0);
+  const textOf = (/** @type {(typeof warned)[number]} */ { entry, findings }) => (
+    `${entry.type === 'Observation' ? `: ${formatResult(entry.resource)}` : ''} – ${distinct(findings.map(heading)).join('; ')}`);
+  // An order and its dispense would otherwise give the same row twice.
+  const rows = [...new Map(warned.map((row) => [view.record.title(row.entry) + textOf(row), row])).values()];
   const isCritical = rows.some(({ findings }) => findings.some(({ level }) => level === 'critical'));
   return rows.length > 0 && el('div', { class: 'clinical-warning warning-overview', 'data-level': isCritical ? 'critical' : 'warning' },
     el('h2', {}, words.title),
-    el('ul', {}, rows.map(({ entry, findings }) => el('li', {}, name(entry, view),
-      entry.type === 'Observation' && `: ${formatResult(entry.resource)}`, ` – ${distinct(findings.map(heading)).join('; ')}`))),
+    el('ul', {}, rows.map((row) => el('li', {}, name(row.entry, view), textOf(row)))),
     view.isPatient && el('p', {}, words.forPatients));
 }
 

@@ -158,6 +158,6 @@ function readableSummary(view, restricted) {
 export async function fetchReadableSummary(view, restricted) {
   const whole = await readRecord(view.server, view.record.cards[0].card);
   const unread = whole.flags.filter((/** @type {{code: string}} */ flag) => flag.code === 'card-unread').length;
-  const record = restricted ? whole : new PatientRecord(await Promise.all(whole.cards.map((/** @type {any} */ card) => withoutRestricted(view.server, card))), unread);
+  const record = restricted ? whole : new PatientRecord(whole.cards.map(withoutRestricted), unread);
   return readableSummary(createView({ ...view, record }), restricted);
 }

@@ -317,6 +317,7 @@ Entry:
       description: The organization that wrote this version.
       $ref: "#/components/schemas/OrganizationId"
     receipt: {$ref: "#/components/schemas/Receipt"}
+    restricted: {$ref: "#/components/schemas/Restricted"}
     replacedBy:
       type: string
       description: For a claim that was replaced, a reference to the claim that replaced it.
@@ -377,7 +378,13 @@ UnconfirmedEntry:
       format: date-time
       description: The time by which other organizations must approve the change.
     remarks: {type: array, items: {$ref: "#/components/schemas/Remark"}}
+    restricted: {$ref: "#/components/schemas/Restricted"}
     resource: {$ref: "#/components/schemas/Resource"}
+Restricted:
+  description: |
+    Present and true if the change that wrote this version limits its readers. In the privacy mode `legacy`, such a change
+    can also have entries without a confidentiality label.
+  type: boolean
 At:
   description: |
     The time at which the organizations received the change, in milliseconds since 1970-01-01 UTC. The field is absent

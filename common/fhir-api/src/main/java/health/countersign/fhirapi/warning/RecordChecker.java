@@ -2,6 +2,7 @@ package health.countersign.fhirapi.warning;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.ReadingContext;
@@ -18,6 +19,7 @@ import health.countersign.fhirapi.search.RecordEntryLoader;
 import health.countersign.fhirapi.search.RecordSubject;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,6 +56,7 @@ public final class RecordChecker {
     private final Reconciler<CurrentResourceVersion> reconciler;
     private final Map<String, List<RecordEntry<CurrentResourceVersion>>> byType = new HashMap<>();
     private final Set<CurrentResourceVersion.Version> pending = new HashSet<>();
+    private final Map<CardId, Set<ChangeId>> restrictedChanges = new HashMap<>();
 
     /**
      * The warnings of a whole record.
@@ -234,10 +237,13 @@ public final class RecordChecker {
     }
 
     private boolean isAllowed(CurrentResourceVersion entry) {
-        return isServed
-                && record.access().allows(entry)
-                && (includesRestricted
-                        || ConfidentialityCodes.ofResource(record.resources().tree(entry))
-                                .isEmpty());
+        return isServed && record.access().allows(entry) && (includesRestricted || !isRestricted(entry));
+    }
+
+    /** In the privacy mode {@code legacy}, a restricted change can have entries without a label. */
+    private boolean isRestricted(CurrentResourceVersion entry) {
+        Set<ChangeId> changes = restrictedChanges.computeIfAbsent(entry.card(), new RestrictedChangeTable(record.resources().session())::of);
+        return ConfidentialityCodes.ofResource(record.resources().tree(entry)).isPresent()
+                || (!changes.isEmpty() && changes.contains(record.resources().change(entry)));
     }
 }

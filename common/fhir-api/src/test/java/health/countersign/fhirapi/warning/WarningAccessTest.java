@@ -13,12 +13,16 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.erasure.ErasureFixture;
+import health.countersign.member.report.CardJsonRenderer;
+import health.countersign.member.report.FindingCatalog;
+import health.countersign.member.report.ProposalStatusRenderer;
 import health.countersign.member.restriction.RestrictionFixtures;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.Content;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.ResourceRepository;
@@ -152,6 +156,31 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
         assertThat(checkDraft(CLINIC)).isNotEmpty().isSubsetOf(ALLERGIC, INCOMPLETE);
     }
 
+    @Test
+    void unlabeledEntryOfARestrictedChangeCountsAsRestricted() {
+        consortium.useLegacyPrivacy(A);
+        Content.Entry secret = RestrictionFixtures.labeled("R", InMemoryConsortium.observation("o", "final"));
+        consortium.write(A, InMemoryConsortium.change(card, secret, ALLERGY));
+        write(A, ORDER);
+
+        assertThat(checkDraft(A)).contains(ALLERGIC);
+        assertThat(check(A, (warnings, access) -> warnings.openUnrestricted(access, card, false).check(List.of(FhirJsonCodec.read(ORDER.body().array())))))
+                .contains(INCOMPLETE).doesNotContain(ALLERGIC);
+        assertThat(entriesMarkedAsRestricted(A)).containsExactlyInAnyOrder("o", "a");
+    }
+
+    private List<String> entriesMarkedAsRestricted(String member) {
+        InMemoryConsortium.MemberNode node = consortium.member(member);
+        CardJsonRenderer renderer = new CardJsonRenderer(node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
+        return node.read(session -> renderer.card(staffAccess(node, session), card)).orElseThrow()
+                .findParents("restricted").stream().map(entry -> entry.path("id").asText()).toList();
+    }
+
+    private static ResourceAccessPolicy staffAccess(InMemoryConsortium.MemberNode node, SqlSession session) {
+        Caller caller = new Caller(node.self().id(), Set.of("cards:read"), "staff", Instant.now());
+        return ResourceAccessPolicy.of(new ResourceRepository(session), caller, SmartScopeOperation.SEARCH);
+    }
+
     private void write(String author, Content.Entry entry) {
         consortium.write(author, InMemoryConsortium.change(card, entry));
     }
@@ -188,11 +217,8 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
             BiFunction<WarningService, ResourceAccessPolicy, Collection<List<ClinicalWarning<CurrentResourceVersion>>>>
                     check) {
         InMemoryConsortium.MemberNode node = consortium.member(member);
-        Caller caller = new Caller(node.self().id(), Set.of("cards:read"), "staff", Instant.now());
         return node.read(session -> check
-                .apply(
-                        new WarningService(node.self()),
-                        ResourceAccessPolicy.of(new ResourceRepository(session), caller, SmartScopeOperation.SEARCH))
+                .apply(new WarningService(node.self()), staffAccess(node, session))
                 .stream()
                 .flatMap(List::stream)
                 .map(ClinicalWarning::reason)

@@ -158,11 +158,8 @@ final class VitalSignCheck {
     }
 
     private static Finding notChecked(String reason, Value value, String cause) {
-        return Finding.notChecked(
-                Level.INFO,
-                reason,
-                "Check not possible: " + value.label(),
-                "The " + value.label() + " was not checked, because " + cause + ".");
+        String text = "The " + value.label() + " was not checked, because " + cause + ".";
+        return Finding.notChecked(Level.INFO, reason, text, text);
     }
 
     private static Stream<JsonNode> withComponents(JsonNode observation) {

@@ -37,6 +37,7 @@ import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
@@ -101,6 +102,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
         Map<ChangeId, Instant> times = new ProposalTable(session).appendTimes(card);
         List<EntryVersion> entries = allowedEntries(access, card);
         Map<ChangeId, ObjectNode> changeFields = new HashMap<>();
+        Set<ChangeId> restricted = new RestrictedChangeTable(session).of(card);
         Map<String, ObjectNode> claims = claimFields(access, card, entries);
         for (EntryVersion entry : entries) {
             ObjectNode node = ((ArrayNode) sections.path(entry.section().wire()).path("entries")).addObject();
@@ -111,6 +113,9 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                     entry.change(),
                     change -> changeFields(
                             change, Optional.ofNullable(times.get(change)), Optional.ofNullable(receipt))));
+            if (restricted.contains(entry.change())) {
+                node.put("restricted", true);
+            }
             if (receipt != null) {
                 Supplier<Header> header = () ->
                         changes.find(entry.change()).orElseThrow().evidence().header();
@@ -120,15 +125,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                 node.setAll(claims.get(entry.id()));
             }
             if (entry.type().equals(PermittingConsent.TYPE)) {
-                addEffect(
-                        node,
-                        ConsentEffect.of(
-                                session,
-                                card,
-                                entry.change(),
-                                FhirJsonCodec.read(entry.body()),
-                                self.epoch().amendment(),
-                                access.now()));
+                addEffect(node, effectOf(entry, access, card));
             }
             node.putRawValue("resource", raw(entry.body()));
         }
@@ -164,6 +161,10 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                         .filter(change -> access.allows(
                                 new AuthoredEntry(card, entry.type(), entry.id(), change.author(), entry.body())))
                         .isPresent();
+    }
+
+    private ConsentEffect effectOf(EntryVersion consent, ResourceAccessPolicy access, CardId card) {
+        return ConsentEffect.of(access.session(), card, consent.change(), FhirJsonCodec.read(consent.body()), self.epoch().amendment(), access.now());
     }
 
     private static void addEffect(ObjectNode node, ConsentEffect effect) {

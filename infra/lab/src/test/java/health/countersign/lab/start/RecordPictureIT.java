@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +22,7 @@ class RecordPictureIT {
     @Test
     void capturesFirstSamplePatient(@TempDir Path directory) {
         try (Chromium chromium = Chromium.start();
-                UpFixture up = UpFixture.start(directory, "--samples")) {
+                UpFixture up = UpFixture.start(directory, Map.of("JAVA_TOOL_OPTIONS", "-Duser.name=alex"), "--samples")) {
             Page page = UpFixture.follow(up.openStartPage(chromium, Chromium.WIDE), "Miriam Castellano");
             assertThat(page.locator("button.verification")).containsText("verified");
             assertThat(page.locator(".flowsheet").first()).isVisible();
