@@ -242,7 +242,8 @@ public final class RecordChecker {
 
     /** In the privacy mode {@code legacy}, a restricted change can have entries without a label. */
     private boolean isRestricted(CurrentResourceVersion entry) {
-        Set<ChangeId> changes = restrictedChanges.computeIfAbsent(entry.card(), new RestrictedChangeTable(record.resources().session())::of);
+        Set<ChangeId> changes = restrictedChanges.computeIfAbsent(
+                entry.card(), new RestrictedChangeTable(record.resources().session())::of);
         return ConfidentialityCodes.ofResource(record.resources().tree(entry)).isPresent()
                 || (!changes.isEmpty() && changes.contains(record.resources().change(entry)));
     }

@@ -164,16 +164,26 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
         write(A, ORDER);
 
         assertThat(checkDraft(A)).contains(ALLERGIC);
-        assertThat(check(A, (warnings, access) -> warnings.openUnrestricted(access, card, false).check(List.of(FhirJsonCodec.read(ORDER.body().array())))))
-                .contains(INCOMPLETE).doesNotContain(ALLERGIC);
+        assertThat(check(
+                        A,
+                        (warnings, access) -> warnings.openUnrestricted(access, card, false)
+                                .check(List.of(FhirJsonCodec.read(ORDER.body().array())))))
+                .contains(INCOMPLETE)
+                .doesNotContain(ALLERGIC);
         assertThat(entriesMarkedAsRestricted(A)).containsExactlyInAnyOrder("o", "a");
     }
 
     private List<String> entriesMarkedAsRestricted(String member) {
         InMemoryConsortium.MemberNode node = consortium.member(member);
-        CardJsonRenderer renderer = new CardJsonRenderer(node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
-        return node.read(session -> renderer.card(staffAccess(node, session), card)).orElseThrow()
-                .findParents("restricted").stream().map(entry -> entry.path("id").asText()).toList();
+        CardJsonRenderer renderer = new CardJsonRenderer(
+                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
+        return node
+                .read(session -> renderer.card(staffAccess(node, session), card))
+                .orElseThrow()
+                .findParents("restricted")
+                .stream()
+                .map(entry -> entry.path("id").asText())
+                .toList();
     }
 
     private static ResourceAccessPolicy staffAccess(InMemoryConsortium.MemberNode node, SqlSession session) {
@@ -217,9 +227,7 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
             BiFunction<WarningService, ResourceAccessPolicy, Collection<List<ClinicalWarning<CurrentResourceVersion>>>>
                     check) {
         InMemoryConsortium.MemberNode node = consortium.member(member);
-        return node.read(session -> check
-                .apply(new WarningService(node.self()), staffAccess(node, session))
-                .stream()
+        return node.read(session -> check.apply(new WarningService(node.self()), staffAccess(node, session)).stream()
                 .flatMap(List::stream)
                 .map(ClinicalWarning::reason)
                 .toList());

@@ -164,7 +164,13 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
     }
 
     private ConsentEffect effectOf(EntryVersion consent, ResourceAccessPolicy access, CardId card) {
-        return ConsentEffect.of(access.session(), card, consent.change(), FhirJsonCodec.read(consent.body()), self.epoch().amendment(), access.now());
+        return ConsentEffect.of(
+                access.session(),
+                card,
+                consent.change(),
+                FhirJsonCodec.read(consent.body()),
+                self.epoch().amendment(),
+                access.now());
     }
 
     private static void addEffect(ObjectNode node, ConsentEffect effect) {

@@ -22,7 +22,8 @@ class RecordPictureIT {
     @Test
     void capturesFirstSamplePatient(@TempDir Path directory) {
         try (Chromium chromium = Chromium.start();
-                UpFixture up = UpFixture.start(directory, Map.of("JAVA_TOOL_OPTIONS", "-Duser.name=alex"), "--samples")) {
+                UpFixture up =
+                        UpFixture.start(directory, Map.of("JAVA_TOOL_OPTIONS", "-Duser.name=alex"), "--samples")) {
             Page page = UpFixture.follow(up.openStartPage(chromium, Chromium.WIDE), "Miriam Castellano");
             assertThat(page.locator("button.verification")).containsText("verified");
             assertThat(page.locator(".flowsheet").first()).isVisible();
