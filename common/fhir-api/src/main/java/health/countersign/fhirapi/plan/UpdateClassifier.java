@@ -22,8 +22,10 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Classifies an update to a stored entry as a real modification, a no-op, or a conflict with another organization's
@@ -87,7 +89,26 @@ final class UpdateClassifier {
         }
         boolean repeated =
                 own.stream().limit(1).anyMatch(last -> content(last, sourced).equals(content));
-        return seen.isPresent() || !(repeated || isOlder(entry));
+        return seen.isPresent() || !(repeated || isOlder(entry) || repeatsCorrectedVersion(entry, sourced));
+    }
+
+    /**
+     * Returns whether an allergy or result repeats the version that a clinician of this organization has since
+     * corrected. The record page explains such a correction in a signed note, which the source system does not have.
+     */
+    private boolean repeatsCorrectedVersion(JsonNode entry, boolean sourced) {
+        if (!entry.path("resourceType").asText().matches("AllergyIntolerance|Observation")) {
+            return false;
+        }
+        Set<JsonNode> sentNotes = entry.path("note").valueStream().collect(Collectors.toSet());
+        return own.stream()
+                .filter(version -> version.path("note")
+                        .valueStream()
+                        .filter(note -> note.has("authorString") && note.has("time"))
+                        .allMatch(sentNotes::contains))
+                .limit(1)
+                .anyMatch(imported -> lastUpdated(imported).equals(lastUpdated(entry))
+                        && content(imported, sourced).equals(content(entry, sourced)));
     }
 
     /**

@@ -1,0 +1,49 @@
+package health.countersign.fhirapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Repeats an import after a clinician of the importing organization has corrected one of its entries. */
+class CorrectedEntryImportTest {
+    private static final String PATIENT = "{'resourceType':'Patient','id':'f','birthDate':'1962-01-02',"
+            + "'identifier':[{'system':'urn:mrn','value':'1'}],'name':[{'family':'Muster','given':['Frida']}]}";
+    private static final String RESULT = "{'resourceType':'Observation','id':'k','code':{'text':'Potassium'},"
+            + "'subject':{'reference':'Patient/f'},'status':'%s','valueString':'%s'%s}";
+    private static final String NOTE =
+            ",'note':[{'authorString':'Dr. Lee','time':'2026-12-01T10:00:00Z','text':'Typo'}]";
+
+    private static List<String> send(BundleTestDriver driver, String result) {
+        return driver.send(
+                driver.fileSender("hospital-a", Optional.empty()),
+                Stream.of(PATIENT, result)
+                        .map(json -> BundleTestDriver.tree(json.replace('\'', '"')))
+                        .map(resource -> BundleTestDriver.post(
+                                "https://ehr.example.org/fhir/%s/%s"
+                                        .formatted(
+                                                resource.path("resourceType").asText(),
+                                                resource.path("id").asText()),
+                                resource))
+                        .toList());
+    }
+
+    @Test
+    void onlyAChangedResourceReplacesACorrection(@TempDir Path directory) throws Exception {
+        try (BundleTestDriver driver = new BundleTestDriver(directory)) {
+            String imported = RESULT.formatted("final", "7.9", "");
+            send(driver, imported);
+            send(driver, RESULT.formatted("corrected", "4.9", NOTE));
+
+            assertThat(send(driver, imported)).containsOnly("200 unchanged");
+            assertThat(driver.stored("hospital-b", "/valueString")).contains("Observation 4.9 v2");
+
+            send(driver, RESULT.formatted("corrected", "5.1", ""));
+            assertThat(driver.stored("hospital-b", "/valueString")).contains("Observation 5.1 v3");
+        }
+    }
+}
