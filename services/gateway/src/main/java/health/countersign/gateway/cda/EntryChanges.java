@@ -2,6 +2,8 @@ package health.countersign.gateway.cda;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.journal.MessageWarning;
+import health.countersign.gateway.write.EndedEntryReopener;
+import health.countersign.gateway.write.FhirJsonBuilder;
 import health.countersign.gateway.write.ListedEntryStatus;
 import health.countersign.gateway.write.ResourceUpdate;
 import java.util.Collection;
@@ -12,12 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reports the stored entries that a document withdraws, or that it may not change. */
+/** Reports the stored entries that a document withdraws or reopens, or that it may not change. */
 final class EntryChanges {
     static final String CORRECTED = "because someone else has changed them since they were imported";
 
     private final Map<String, ObjectNode> before = new HashMap<>();
     private final Map<String, ObjectNode> corrected = new LinkedHashMap<>();
+    private final Map<String, ObjectNode> reopened = new LinkedHashMap<>();
     private final Map<String, ObjectNode> withdrawn = new LinkedHashMap<>();
 
     /** Creates the report for a document that may update the given entries. */
@@ -29,7 +32,10 @@ final class EntryChanges {
     void observe(ResourceUpdate update) {
         update.edit(entry -> {
             String path = EntryUpdates.path(entry);
-            if (EntryUpdates.isCorrected(entry)) {
+            if (EndedEntryReopener.isDisputed(entry)
+                    && !EndedEntryReopener.isDisputed(before.getOrDefault(path, FhirJsonBuilder.object()))) {
+                reopened.put(path, entry);
+            } else if (EntryUpdates.isCorrected(entry)) {
                 corrected.put(path, entry);
             } else if (before.containsKey(path) && isWithdrawn(entry) && !isWithdrawn(before.get(path))) {
                 withdrawn.put(path, entry);
@@ -40,6 +46,7 @@ final class EntryChanges {
     List<MessageWarning> warnings() {
         return Stream.of(
                         warning("not updated, " + CORRECTED, corrected.values()),
+                        warning("made current again, because this document has new facts", reopened.values()),
                         warning("retracted or ended, because this document says so", withdrawn.values()))
                 .flatMap(Optional::stream)
                 .toList();

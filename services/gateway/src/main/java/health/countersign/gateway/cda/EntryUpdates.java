@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhir.value.OriginalLinks;
+import health.countersign.gateway.write.EndedEntryReopener;
 import health.countersign.gateway.write.EntryOwnership;
 import health.countersign.gateway.write.ResourceUpdate;
 import java.util.HashMap;
@@ -99,6 +100,9 @@ final class EntryUpdates {
 
     private static void apply(ObjectNode content, ObjectNode stored) {
         if (isCorrected(stored)) {
+            if (!CdaTypeMapper.isBefore(sourceTime(content), sourceTime(stored))) {
+                EndedEntryReopener.reopenIfNew(stored, content);
+            }
             return;
         }
         ObjectNode other = content.deepCopy();

@@ -146,7 +146,7 @@ public record PatientDataWriter(
                                         .substring(1)));
             }
         }
-        return search(patient, wanted, Set.of(CONDITION))
+        return search(patient, wanted, Set.of(CONDITION, "MedicationRequest"))
                 .compose(found -> search(patient, replaceable(patient, found), Set.of(ALLERGY, CONDITION, OBSERVATION))
                         .map(more ->
                                 Stream.concat(found.stream(), more.stream()).toList()));

@@ -26,6 +26,7 @@ public final class ResourceUpdate {
     private final String key;
     private final List<ObjectNode> numbers;
     private final List<Consumer<ObjectNode>> edits = new ArrayList<>();
+    private boolean explicitAddition;
     private String code = "";
     private String display = "";
     private String alternativeKey = "";
@@ -147,6 +148,15 @@ public final class ResourceUpdate {
     public ResourceUpdate onlyIfStored(MessageWarning warning) {
         warningIfUnknown = Optional.of(warning);
         return this;
+    }
+
+    /** Records that the message has an action code that adds the entry, as opposed to merely listing it. */
+    public void markAsExplicitAddition() {
+        explicitAddition = true;
+    }
+
+    boolean isExplicitAddition() {
+        return explicitAddition;
     }
 
     public ResourceUpdate displayedAs(String text) {

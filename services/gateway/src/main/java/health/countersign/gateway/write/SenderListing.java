@@ -83,6 +83,14 @@ public record SenderListing(String organization, String sender, Optional<String>
         return all(resource).filter(this::isOwn).anyMatch(this::precedes);
     }
 
+    /** Returns whether the resource already records a message that this sender sent at the same time. */
+    boolean isRecordedIn(JsonNode resource) {
+        return all(resource)
+                .filter(this::isOwn)
+                .anyMatch(
+                        listing -> sent.equals(Optional.of(part(listing, "sent").asText())));
+    }
+
     /** Returns whether a later message of any sender has already listed or withdrawn the resource. */
     boolean precedesAnySender(JsonNode resource) {
         return all(resource).anyMatch(this::precedes);

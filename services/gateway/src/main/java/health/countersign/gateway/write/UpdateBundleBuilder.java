@@ -132,9 +132,14 @@ public final class UpdateBundleBuilder {
             warnings.add(MessageWarning.routine(
                     "The message repeats " + EntryNames.describe(before) + " without a value. The value was kept."));
         }
-        boolean outdated = dropsValue || isOutdated(entry, next, before);
+        Optional<ObjectNode> guarded = entry.listing()
+                .filter(sender -> storedVersions.containsKey(path(before)))
+                .flatMap(sender -> new CorrectionGuard(
+                                entry, sender, before, next, new EntryOwnership(storedVersions), warnings::add)
+                        .resolve());
+        boolean outdated = dropsValue || (guarded.isEmpty() && isOutdated(entry, next, before));
         if (!outdated) {
-            add(next);
+            add(guarded.orElse(next));
         }
         if (entry.orderChange().isPresent()) {
             entry.listing().ifPresent(sender -> orders.doubtIfOvertaken(sender, before, next));
@@ -251,7 +256,7 @@ public final class UpdateBundleBuilder {
         return retractions.isRetracted(path);
     }
 
-    /** Returns the warnings about updates that found no stored resource to change. */
+    /** Returns the warnings about updates that were not applied as they were sent. */
     List<MessageWarning> warnings() {
         return List.copyOf(warnings);
     }

@@ -103,6 +103,28 @@ class CdaSupersessionTest extends CdaDeliveryTestBase {
     }
 
     @Test
+    void onlyNewFactsReopenAnAllergyThatSomeoneElseEnded() {
+        String clinical = "/clinicalStatus/coding/0/code";
+        String id = newId();
+        deliver(export("Elm", 1, allergy("", "Codeine", id)));
+        fixture.service
+                .of("P1", ALLERGY)
+                .get(0)
+                .withObject("/clinicalStatus/coding/0")
+                .put("code", "resolved");
+        deliver(export("Elm", 2, allergy("", "Codeine", id)));
+        assertThat(stored(ALLERGY, clinical)).containsExactly("resolved");
+
+        String report = send(export("Elm", 3, allergy("", "Codeine", id + reaction("39579001", "Anaphylaxis"))))
+                .path("attention")
+                .toString();
+
+        assertThat(report).contains("made current again");
+        assertThat(stored(ALLERGY, clinical)).containsExactly("active");
+        assertThat(stored(ALLERGY, "/reaction/0/manifestation/0/coding/0/code")).containsExactly("39579001");
+    }
+
+    @Test
     void laterEvidenceRemovesTheDoubt() {
         deliver(export("Elm", 1, course("Warfarin", "20260105", "", 1).replace("active", "completed")));
         assertThat(fixture.service.of("P1", MEDICATION).toString()).contains("uncertainty");

@@ -50,7 +50,7 @@ record AllergyAndDiagnosisMapper(MappingContext context, SenderListing listing) 
                     .warn(
                             Hl7Error.Code.INTERNAL,
                             stated.get(0).location(1),
-                            "A stored allergy that this list lacks is kept. To end one, send an IAM segment.");
+                            "If this list omits stored allergies, they are kept. To end one, send an IAM segment.");
         }
         return stated.stream()
                 .map(segment -> allergy(segment).listedBy(listing, extent))
@@ -95,6 +95,9 @@ record AllergyAndDiagnosisMapper(MappingContext context, SenderListing listing) 
             return entry.edit(allergy -> ListedEntryStatus.withdraw(allergy, listing, false));
         }
         entry.edit(allergy -> ListedEntryStatus.list(allergy, listing));
+        if (segment.is("IAM") && code(segment, 6).equals("A")) {
+            entry.markAsExplicitAddition();
+        }
         if (!status.isEmpty()) {
             setVerification(entry, "allergy-status", segment, 17);
         }

@@ -71,6 +71,7 @@ final class ProblemMapper {
             MappingContext context, SegmentGroup problem, String key, Optional<ObjectNode> visit) {
         Segment prb = problem.head();
         return context.fill(new ResourceUpdate("Condition", key), SegmentGroup.of(prb))
+                .listedBy(context.listing(), ResourceUpdate.Extent.PART)
                 .addIdentifiers(List.of(context.identifiers().fromEi(prb.first(4), "")))
                 .set(
                         "category",
