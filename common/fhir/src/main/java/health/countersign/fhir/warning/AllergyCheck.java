@@ -27,6 +27,7 @@ final class AllergyCheck<T> {
     private final KeyIndex<Allergy<T>> index = new KeyIndex<>();
     private final List<Item<T>> drugAllergies;
     private final List<Item<T>> vaccineAllergies;
+    private final AllergyList<T> list;
     private final List<ClinicalWarning<T>> notices;
 
     /** The ways in which a medication can match an allergy, the closest first. */
@@ -69,12 +70,24 @@ final class AllergyCheck<T> {
                 list,
                 allergy -> allergy.allergen().has(Ingredient.Kind.VACCINE)
                         || allergy.allergen().ingredients().stream().anyMatch(catalog::isVaccineComponent));
-        this.notices = noticesOf(list, builder);
+        this.list = list;
+        this.notices = noticesOf(list, Collections.emptySet(), builder);
     }
 
     /** Returns the reasons why no medication can be checked completely. */
     List<ClinicalWarning<T>> notices() {
         return notices;
+    }
+
+    /** Returns the reasons that apply to one medication. An allergen that has matched it by name is not among them. */
+    List<ClinicalWarning<T>> noticesFor(Medication<T> medication) {
+        Set<Item<T>> matched = matchedByName(medication);
+        return matched.isEmpty() ? notices : noticesOf(list, matched, builder);
+    }
+
+    /** Returns whether a medication has the name or the code of an allergen that is not recognized. */
+    boolean matchesByName(Medication<T> medication) {
+        return !matchedByName(medication).isEmpty();
     }
 
     /** Returns one warning that lists all allergies that a medication matches. */
@@ -104,8 +117,11 @@ final class AllergyCheck<T> {
                     "The components of vaccines are not checked. Compare the label of " + item.title()
                             + " with these allergies:");
         }
+        Set<Item<T>> matched = matchedByName(medication);
+        List<Item<T>> candidates =
+                medication.substance().isRecognized() ? allergiesToPartners(medication) : drugAllergies;
         return noticeIfAny(
-                medication.substance().isRecognized() ? allergiesToPartners(medication) : drugAllergies,
+                candidates.stream().filter(each -> !matched.contains(each)).toList(),
                 "substance-not-recognized",
                 "Allergy check not possible: " + item.shortTitle() + " is not recognized",
                 "The ingredients of " + item.title() + " are not all recognized, so the checks for allergies and"
@@ -129,6 +145,23 @@ final class AllergyCheck<T> {
                 .map(match -> match.allergy().item())
                 .filter(seen::add)
                 .toList();
+    }
+
+    /** Returns the allergies whose unrecognized names, or else whose codes, all appear in a medication. */
+    private Set<Item<T>> matchedByName(Medication<T> medication) {
+        Substance content = contentOf(medication);
+        Set<String> names = Set.copyOf(content.names());
+        Set<String> codes = Set.copyOf(content.codes());
+        Set<Item<T>> matched = Collections.newSetFromMap(new IdentityHashMap<>());
+        findMatches(content)
+                .filter(match -> match.relation() == Relation.SAME_NAME || match.relation() == Relation.SAME_CODE)
+                .map(Match::allergy)
+                .filter(allergy -> !allergy.allergen().isRecognized())
+                .filter(allergy -> allergy.allergen().names().isEmpty()
+                        ? codes.containsAll(allergy.allergen().codes())
+                        : names.containsAll(allergy.allergen().names()))
+                .forEach(allergy -> matched.add(allergy.item()));
+        return matched;
     }
 
     private static Substance contentOf(Medication<?> medication) {
@@ -195,7 +228,8 @@ final class AllergyCheck<T> {
                 order.title() + relation);
     }
 
-    private static <T> List<ClinicalWarning<T>> noticesOf(AllergyList<T> list, WarningBuilder<T> builder) {
+    private static <T> List<ClinicalWarning<T>> noticesOf(
+            AllergyList<T> list, Set<Item<T>> matched, WarningBuilder<T> builder) {
         if (!list.isRecorded()) {
             Finding finding = Finding.notChecked(
                     Level.INFO,
@@ -206,7 +240,10 @@ final class AllergyCheck<T> {
             return List.of(builder.build(finding, List.of()));
         }
         List<Item<T>> unknown = select(
-                list, allergy -> allergy.mayBeToDrug() && !allergy.allergen().isRecognized());
+                list,
+                allergy -> allergy.mayBeToDrug()
+                        && !allergy.allergen().isRecognized()
+                        && !matched.contains(allergy.item()));
         if (unknown.isEmpty()) {
             return List.of();
         }

@@ -41,7 +41,10 @@ record AllergyList<T>(List<Allergy<T>> allergies, boolean isRecorded) {
     private static final Pattern NAMES_ALLERGEN = Pattern.compile("(?i)allerg(y|ie|ic (reaction )?to)");
 
     private static final Pattern DRUG_ALLERGY_NAME = Pattern.compile("(?i)(drug|medication) allerg");
-    private static final Pattern NOT_OWN_ALLERGY = Pattern.compile("(?i)^(no|not|keine?|family)\\b");
+
+    /** A family history, or a negation without an exception. */
+    private static final Pattern NOT_OWN_ALLERGY = Pattern.compile(
+            "(?is)^(family\\b|(no|not|keine?)\\b(?!.*\\b(except|but|besides|apart from|other than|außer)\\b))");
 
     /**
      * One allergy.
@@ -64,7 +67,9 @@ record AllergyList<T>(List<Allergy<T>> allergies, boolean isRecorded) {
         Stream<Item<T>> added = drafts.stream()
                 .filter(draft -> draft.reading().group() == Group.CURRENT && !names.contains(versionKey(draft)));
         List<Allergy<T>> all = Stream.concat(
-                        Stream.concat(stored.stream(), added).map(item -> read(item, catalog)),
+                        Stream.concat(stored.stream(), added)
+                                .filter(item -> !isDenial(item, catalog))
+                                .map(item -> read(item, catalog)),
                         fromProblems(record, conditions, catalog))
                 .sorted(Comparator.comparing(allergy -> !allergy.isCritical()))
                 .toList();
@@ -73,6 +78,13 @@ record AllergyList<T>(List<Allergy<T>> allergies, boolean isRecorded) {
                 .anyMatch(reading -> reading.group() == Group.ABSENT
                         && NO_DRUG_ALLERGY.matcher(reading.title()).find());
         return new AllergyList<>(all, isDenied || !all.isEmpty());
+    }
+
+    /** A reaction or a high risk contradicts the text of a denial, so such an entry remains an allergy. */
+    private static boolean isDenial(Item<?> item, SubstanceCatalog catalog) {
+        return !item.resource().has("reaction")
+                && item.reading().severity() != Severity.CRITICAL
+                && catalog.negations().deniesAllergy(StatedSubstances.of(item.resource(), item.context()));
     }
 
     private static String versionKey(Item<?> item) {
@@ -115,7 +127,8 @@ record AllergyList<T>(List<Allergy<T>> allergies, boolean isRecorded) {
     }
 
     private static <T> Allergy<T> read(Item<T> item, SubstanceCatalog catalog) {
-        Substance allergen = catalog.resolveActive(StatedSubstances.of(item.resource(), item.context()));
+        Substance allergen = catalog.resolveActive(
+                catalog.negations().filterAllergen(StatedSubstances.of(item.resource(), item.context())));
         List<String> categories = texts(many(item.resource(), "category"), JsonNode::asText);
         boolean isOtherCategory =
                 !categories.isEmpty() && Set.of("food", "environment").containsAll(categories);

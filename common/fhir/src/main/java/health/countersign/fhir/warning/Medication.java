@@ -31,7 +31,7 @@ record Medication<T>(
         StatedSubstances stated = StatedSubstances.of(resource, item.context());
         return new Medication<>(
                 item,
-                catalog.resolveActive(stated),
+                catalog.resolveActive(catalog.negations().filterMedication(stated)),
                 catalog.resolveAll(stated.excipients()),
                 ApplicationSite.of(dosagesOf(resource), item.title() + " " + stated.form()),
                 EntryKeys.own(resource),

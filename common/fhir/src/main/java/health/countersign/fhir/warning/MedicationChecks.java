@@ -27,8 +27,13 @@ final class MedicationChecks<T> {
                         allergies.check(draft).stream(),
                         duplicates.check(draft, isStored, other -> false).stream(),
                         checkDose(draft),
-                        allergies.checkRecognition(draft).or(() -> duplicates.checkRecognition(draft)).stream(),
-                        allergies.notices().stream())
+                        allergies
+                                .checkRecognition(draft)
+                                .or(() -> duplicates
+                                        .checkRecognition(draft)
+                                        .filter(notice -> !allergies.matchesByName(draft)))
+                                .stream(),
+                        allergies.noticesFor(draft).stream())
                 .flatMap(warnings -> warnings)
                 .toList();
     }

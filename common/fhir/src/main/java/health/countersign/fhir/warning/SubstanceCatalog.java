@@ -54,6 +54,10 @@ public final class SubstanceCatalog {
                         : (ingredients.isRecognized() && isProductExplained));
     }
 
+    NegationFilter negations() {
+        return new NegationFilter(resolver);
+    }
+
     Substance resolveAll(List<CodedName> concepts) {
         return Substance.allOf(concepts.stream().map(this::resolve).toList());
     }
