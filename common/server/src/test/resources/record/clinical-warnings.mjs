@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { checkDrafts, withoutReplaced, withOverride } from './clinical-warnings/drafts.js';
 import { loadWarnings, warningsOf } from './clinical-warnings/rows.js';
-import { heading } from './clinical-warnings/warning.js';
+import { explanation, heading } from './clinical-warnings/warning.js';
 import { read } from './reading/reading.js';
 import { Record } from './record.js';
 import { createView } from './view.js';
@@ -80,4 +80,13 @@ test('a heading falls back from the reason to the kind, and states a critical le
   assert.equal(heading({ kind: 'not-checked', reason: 'record-incomplete', level: 'info' }), 'Check was not possible: the record is incomplete');
   assert.equal(heading({ kind: 'allergy', reason: 'new-reason', level: 'critical' }), 'Critical: Recorded allergy');
   assert.equal(heading({ kind: 'constructor', reason: '', level: 'warning' }), 'Clinical warning');
+});
+
+test('the text of a box does not repeat its evidence, and keeps everything else', () => {
+  const evidence = [{ title: 'Ibuprofen', details: 'Hives (mild)', source: 'St. Mary' }, { title: 'Aspirin', details: '', source: 'Clinic' }];
+  const statement = 'Ketorolac and a recorded allergen both belong to the NSAIDs.';
+  const detail = `${statement} Ibuprofen (Hives (mild)), recorded by St. Mary, May 2, 2024. Naproxen, in the same request. Aspirin, recorded by Clinic, date not recorded.`;
+  assert.equal(explanation({ summary: 'Short', detail, evidence }), `${statement} Naproxen, in the same request.`);
+  assert.equal(explanation({ summary: 'Short', detail: statement, evidence: [] }), statement);
+  assert.equal(explanation({ summary: 'Short', detail: 'Other wording.', evidence }), 'Short');
 });

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { mistaken } from './change.js';
 import { differingValues } from './chart/alerts.js';
 import { amountPaid, claimRows, claimState } from './chart/billing.js';
+import { bannerIdentifiers } from './chart/identifiers.js';
 import { otherTypes } from './chart/lists.js';
 import { describeGaps } from './chart/notices.js';
 import { plotsOf } from './chart/plots.js';
@@ -174,6 +175,8 @@ test('the history shows a change that the formatted value would hide', () => {
   assert.deepEqual(changed(drug('1'), drug('2')), ['Medication | Ramipril, 1 | Ramipril, 2']);
   assert.deepEqual(changed({ medicationReference: { reference: 'Medication/1' } }, { medicationReference: { reference: 'Medication/2' } }), ['Medication | Medication/1 | Medication/2']);
   assert.deepEqual(changed({}, { modifierExtension: [{ url: 'https://example.org/void', valueBoolean: true }] }), ['Modifier extension: void |  | yes']);
+  const url = 'http://hl7.org/fhir/5.0/StructureDefinition/extension-MedicationRequest.effectiveDosePeriod';
+  assert.match(changed({}, { extension: [{ url, valuePeriod: { start: '2020-03-04' } }] })[0], /^Period of use \| .*Mar 4, 2020/);
 });
 
 test('no result is hidden behind another one, or for want of a value', () => {
@@ -343,4 +346,20 @@ test('the banner lists each earlier resuscitation status that differs from the n
   const entries = [['Full code', '2026-12-04'], ['DNR', '2026-12-03'], ['Full code', '2026-12-02'], ['DNR', '2026-12-01']]
     .map(([valueString, effectiveDateTime]) => ({ resource: { valueString, effectiveDateTime } }));
   assert.deepEqual(differingValues(entries), ['DNR, Dec 3, 2026']);
+});
+
+test('the banner shows the own record number, or else every number with its issuer', () => {
+  const type = (code) => ({ coding: [{ system: 'http://terminology.hl7.org/CodeSystem/v2-0203', code }] });
+  const shown = (identifiers, isOnePerson = true) => {
+    const patients = identifiers.map((identifier) => ({ resource: { identifier } }));
+    return bannerIdentifiers({ record: { organization: 'b', patient: patients[0], of: () => patients, isOnePerson, now: 0 }, consortium: { name: () => 'Hospital B' } });
+  };
+  const untyped = { system: 'urn:oid:2.999.1', value: 'T3' };
+  const typed = { type: type('MR'), system: 'https://b.example/mrn', value: 'B-5521' };
+  assert.equal(shown([[untyped, { type: type('SS'), value: '1' }, { type: type('MB'), value: '2' }]]), 'ID T3 (2.999.1)');
+  assert.equal(shown([[untyped, typed]]), '2 IDs: MRN B-5521 (b.example/mrn), ID T3 (2.999.1)');
+  assert.equal(shown([[untyped], [typed, untyped]]), shown([[untyped, typed]]));
+  assert.equal(shown([[untyped], [typed]], false), 'ID T3 (2.999.1)');
+  assert.equal(shown([[{ ...untyped, type: type('MR') }], [{ ...typed, assigner: { display: 'Hospital B' } }]]), 'MRN B-5521 (Hospital B)');
+  assert.equal(shown([[]]), '');
 });

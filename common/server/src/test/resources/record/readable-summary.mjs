@@ -9,7 +9,7 @@ const subject = { reference: 'Patient/p' };
 const entries = (resources) => resources.map(({ author = 'clinic', restricted, ...resource }, index) => (
   { type: resource.resourceType, id: `e${index}`, version: 'v', author, restricted, resource: { id: `e${index}`, subject, ...resource } }));
 
-function summary(resources, { flags = [], claims = {}, restricted = true, pending = [], name = 'Orr' } = {}) {
+function summary(resources, { flags = [], claims = {}, restricted = true, pending = [], name = 'Orr', warnings } = {}) {
   const card = {
     card: 'c',
     organization: 'clinic',
@@ -21,7 +21,7 @@ function summary(resources, { flags = [], claims = {}, restricted = true, pendin
     },
   };
   const consortium = { name: (id) => id.toUpperCase(), names: (ids) => ids.join() };
-  return fetchReadableSummary({ claims, consortium, server: { ask: async () => card }, record: { cards: [card] } }, restricted);
+  return fetchReadableSummary({ claims, consortium, server: { ask: async (path) => (path.endsWith('/warnings') ? warnings : card) }, record: { cards: [card] } }, restricted);
 }
 
 const sectionOf = (html, title) => html.split(`<h2>${title}`)[1].split('</section>')[0].replace(/(<[^>]+>)+/g, ' ');
@@ -110,4 +110,24 @@ test('a patient and a guardian get the entries that the service returns to them'
     assert.match(sectionOf(html, 'Allergies'), /Latex/);
     assert.doesNotMatch(html, /restricted|class="notice"/i);
   }
+});
+
+test('a vital sign has the warning that the chart shows, or a notice that the check failed', async () => {
+  const category = [{ coding: [{ system: 'http://terminology.hl7.org/CodeSystem/observation-category', code: 'vital-signs' }] }];
+  const pulse = { resourceType: 'Observation', status: 'final', category, code: { text: 'Pulse' }, effectiveDateTime: '2025-01-01', valueQuantity: { value: 138, unit: '/min' } };
+  const warnings = { entries: [{ card: 'c', type: 'Observation', id: 'e0', warnings: [{ kind: 'emergency-vital-sign', level: 'critical' }] }], warnings: [] };
+  const text = sectionOf(await summary([pulse], { warnings }), 'Recent');
+  assert.match(text, /138.*Critical: Vital sign at an emergency threshold/);
+  assert.doesNotMatch(text, /not assessed|could not be checked/);
+  assert.match(sectionOf(await summary([pulse]), 'Recent'), /could not be checked/);
+});
+
+test('a pregnancy appears once, and a statement lacks no reference range', async () => {
+  const status = (code, text, value) => (
+    { resourceType: 'Observation', status: 'final', code: { text, coding: [{ system: 'http://loinc.org', code }] }, effectiveDateTime: new Date().toISOString(), valueCodeableConcept: value });
+  const pregnant = { text: 'Pregnant', coding: [{ system: 'http://snomed.info/sct', code: '77386006' }] };
+  const html = await summary([status('82810-3', 'Pregnancy status', pregnant), status('72166-2', 'Smoking', { text: 'Never smoked' })]);
+  assert.match(sectionOf(html, 'Alerts'), /Pregnant/);
+  assert.match(sectionOf(html, 'Recent'), /Never smoked/);
+  assert.doesNotMatch(sectionOf(html, 'Recent'), /Pregnan|not recorded|not listed/);
 });

@@ -5,7 +5,7 @@ import { emergencyNotices } from '../emergency-history.js';
 import { name } from '../entry.js';
 import { quiet } from '../parts.js';
 import { isLocked, privacyNotices } from '../privacy-notices.js';
-import { codesIn, formatAddress, formatConcepts, formatIdentifier, formatName, HL7 } from '../reading/datatypes.js';
+import { formatAddress, formatConcepts, formatName } from '../reading/datatypes.js';
 import { distinct, join, lookup, many, textOf } from '../reading/json.js';
 import { ageAt, formatContacts, formatDeath, formatTelecom, isFormer, patientName } from '../reading/patient.js';
 import { formatDate } from '../reading/time.js';
@@ -14,6 +14,7 @@ import { verificationBadge } from '../verification.js';
 import { identityWarnings } from '../warnings.js';
 import { words } from '../words.js';
 import { alertBar } from './alerts.js';
+import { bannerIdentifiers, formatWithIssuer } from './identifiers.js';
 import { importGapNotice } from './import-gaps.js';
 import { recordNotices } from './notices.js';
 import { labels } from './words.js';
@@ -31,26 +32,12 @@ const PHONE = 'screen and (max-width: 46rem)';
 /** A longer name gets smaller type on a phone, and its full text is repeated in the details. */
 const MAX_SHORT_NAME = 18;
 
-const UUID = /^(urn:uuid:)?[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-
-/**
- * Chooses the identifier for the banner, preferably a medical record number. A Social Security number stays folded away.
- *
- * @type {(patient: Json, now: number) => string}
- */
-function primaryIdentifier(patient, now) {
-  const hasType = (/** @type {Json} */ identifier, /** @type {string} */ code) => codesIn(identifier.type, `${HL7}v2-0203`).includes(code);
-  const usable = many(patient.identifier).filter((each) => textOf(each.value) && !isFormer(each, now) && !hasType(each, 'SS') && each.system !== 'http://hl7.org/fhir/sid/us-ssn');
-  const chosen = usable.find((each) => hasType(each, 'MR')) ?? usable.find((each) => !UUID.test(each.value));
-  return chosen ? `${hasType(chosen, 'MR') ? labels.recordNumber : labels.identifier} ${chosen.value}` : '';
-}
-
 /** @type {(view: View, patient: Json) => HTMLElement} */
-function demographics({ record }, patient) {
+function demographics({ record, consortium }, patient) {
   if (!record.reads('identity')) return quiet(words.identityClosed);
   const death = formatDeath(record.subject);
   const age = !death && ageAt(patient.birthDate, record.now);
-  const facts = [age, lookup(words.gender, patient.gender), patient.birthDate && words.born(formatDate(patient.birthDate)), primaryIdentifier(patient, record.now)];
+  const facts = [age, lookup(words.gender, patient.gender), patient.birthDate && words.born(formatDate(patient.birthDate)), bannerIdentifiers({ record, consortium })];
   return el('p', { class: 'demographic-line' }, death && [el('strong', { class: 'deceased' }, death), ' '],
     facts.filter(Boolean).map((fact, index) => [index > 0 && ' · ', el('span', {}, fact)]));
 }
@@ -72,7 +59,7 @@ function contactDetails(view, entry) {
     [labels.contactPerson, formatContacts(patient, now)],
     [labels.languages, [formatConcepts(many(patient.communication).map((each) => each.language))]],
     [labels.otherNames, many(patient.name).map(formatName).filter((each) => each !== patientName(patient))],
-    [words.numbers, formatAll(record.of('Patient').flatMap((/** @type {Entry} */ each) => many(each.resource.identifier)), formatIdentifier)],
+    [words.numbers, formatAll(record.of('Patient').flatMap((/** @type {Entry} */ each) => many(each.resource.identifier)), formatWithIssuer)],
   ];
   return el('details', { class: 'contact' }, el('summary', {}, words.contact),
     el('dl', {}, rows.filter(([, texts]) => texts.some(Boolean)).map(([label, texts]) => el('div', {}, el('dt', {}, label), el('dd', {}, distinct(texts).join('; '))))),

@@ -10,6 +10,7 @@ const counted = (one, several) => (count) => `${count} ${count === 1 ? one : sev
 
 const en = {
   recordNumber: 'MRN',
+  severalNumbers: (/** @type {number} */ count, /** @type {string} */ list) => `${count} IDs: ${list}`,
   identifier: 'ID',
   allDetails: phrase('All details, as recorded by '),
   alerts: 'Alerts',
@@ -92,6 +93,7 @@ const en = {
 /** @type {typeof en} */
 const de = {
   recordNumber: 'Patientennr.',
+  severalNumbers: (count, list) => `${count} IDs: ${list}`,
   identifier: 'ID',
   allDetails: phrase('Alle Angaben, erfasst von '),
   alerts: 'Warnhinweise',

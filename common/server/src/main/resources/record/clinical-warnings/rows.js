@@ -22,7 +22,7 @@ import { isFinding, rowWarningBox, TIMEOUT_MILLIS } from './warning.js';
 const MEMORY_KEY = 'clinical-warnings';
 
 /** @type {RecordWarnings} */
-const NONE = { byEntry: new Map(), general: [] };
+export const NO_WARNINGS = { byEntry: new Map(), general: [] };
 
 /** @type {(entry: {card: string, type: string, id: string}) => string} */
 export const entryKey = ({ card, type, id }) => `${card}/${type}/${id}`;
@@ -36,21 +36,25 @@ const hasEntriesToCheck = (record) => record.reads('medical') && (record.of('Ser
   || record.reconciled.lines('medications').some((each) => ['current', 'uncertain'].includes(record.read(each).group ?? ''))
   || record.of('Observation').some((/** @type {Entry} */ each) => categoryOf(each.resource) === 'vital-signs'));
 
-/** @type {(view: View) => Promise<RecordWarnings>} */
-async function request({ record, server }) {
-  if (!hasEntriesToCheck(record)) return NONE;
+/**
+ * Sends a request for the warnings of a view's record. It never rejects.
+ *
+ * @type {(view: View) => Promise<RecordWarnings>}
+ */
+export async function requestWarnings({ record, server }) {
+  if (!hasEntriesToCheck(record)) return NO_WARNINGS;
   try {
     /** @type {{entries: (Entry & {warnings: Warning[]})[], warnings: Warning[]}} */
     const { entries, warnings } = await server.ask(`/v1/cards/${record.cards[0].card}/warnings`, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
     return { byEntry: new Map(entries.map((each) => [entryKey(each), each.warnings])), general: warnings };
   } catch {
-    return { ...NONE, hasFailed: true };
+    return { ...NO_WARNINGS, hasFailed: true };
   }
 }
 
 /** Returns the warnings of a view's record. It sends at most one request for each view, and never rejects. */
 export const loadWarnings = oncePerView(async (view) => {
-  const warnings = await request(view);
+  const warnings = await requestWarnings(view);
   if (!view.signal.aborted) view.memory.set(MEMORY_KEY, warnings);
   return warnings;
 });
@@ -73,7 +77,7 @@ export function warningsOf(entry, { byEntry }) {
  * @type {(view: View, show: (warnings: RecordWarnings) => void) => Promise<void>}
  */
 export function followWarnings(view, show) {
-  show(view.memory.get(MEMORY_KEY) ?? NONE);
+  show(view.memory.get(MEMORY_KEY) ?? NO_WARNINGS);
   return loadWarnings(view).then(show);
 }
 

@@ -44,12 +44,33 @@ const evidenceLine = ({ title, details, source, date }) => el('p', { class: 'evi
   el('small', {}, join(', ', [words.recordedBy(source), formatDate(date)])));
 
 /**
- * Returns a warning with its evidence. The complete text repeats the evidence, so it is shown only if there is none.
+ * Returns the complete text of a warning without the sentences that quote its evidence, which the box lists in lines of
+ * their own. If a newer service words these sentences differently, it returns the summary.
+ *
+ * @type {(warning: Pick<Warning, 'summary' | 'detail' | 'evidence'>) => string}
+ */
+export function explanation({ summary, detail, evidence }) {
+  let text = detail;
+  for (const { title, details, source } of evidence) {
+    const quotation = ` ${title}${details && ` (${details})`}, recorded by ${source}, `;
+    const start = text.indexOf(quotation);
+    // The date follows, and ends the sentence.
+    const end = text.indexOf('.', start + quotation.length);
+    if (start < 0 || end < 0) return summary;
+    text = text.slice(0, start) + text.slice(end + 1);
+  }
+  return text;
+}
+
+/** @type {(warning: Warning, evidence: Evidence[]) => HTMLElement} */
+const boxWithEvidence = (warning, evidence) => box(warning.level, heading(warning), el('p', { lang: 'en' }, explanation(warning)), evidence.map(evidenceLine));
+
+/**
+ * Returns a warning with its evidence.
  *
  * @type {(warning: Warning) => HTMLElement}
  */
-export const warningBox = (warning) => box(warning.level, heading(warning),
-  el('p', { lang: 'en' }, warning.evidence.length > 0 ? warning.summary : warning.detail), warning.evidence.map(evidenceLine));
+export const warningBox = (warning) => boxWithEvidence(warning, warning.evidence);
 
 /**
  * Returns a warning for the row of an entry, without the evidence that the row itself shows.
@@ -58,9 +79,9 @@ export const warningBox = (warning) => box(warning.level, heading(warning),
  */
 export function rowWarningBox(warning, isInRow) {
   const evidence = warning.evidence.filter((each) => !isInRow(each));
-  // The summary of this kind has only the value, which the row shows.
+  // The row shows the value, so the heading is enough.
   if (warning.kind === 'emergency-vital-sign' && evidence.length === 0) return box(warning.level, heading(warning));
-  return warningBox({ ...warning, evidence, detail: warning.evidence.length > 0 ? warning.summary : warning.detail });
+  return boxWithEvidence(warning, evidence);
 }
 
 /** Returns the notice that the request for warnings failed. */

@@ -1,6 +1,8 @@
 // The lines and the result tables of the readable summary. Their content comes from the record's reconciled readings.
 
 import { currentEntries, sourceName, sourceNames } from '../attribution.js';
+import { warningsOf, withoutUnassessed } from '../clinical-warnings/rows.js';
+import { heading, isFinding } from '../clinical-warnings/warning.js';
 import { confidentiality } from '../consent-terms.js';
 import { codesIn, HL7 } from '../reading/datatypes.js';
 import { distinct, join } from '../reading/json.js';
@@ -14,6 +16,7 @@ import { words } from './readable-words.js';
 
 /** @typedef {import('../view.js').Entry & {awaiting?: string[]}} Entry */
 /** @typedef {import('../view.js').View} View */
+/** @typedef {import('../clinical-warnings/rows.js').RecordWarnings} RecordWarnings */
 /** @typedef {import('../reconcile/reconciler.js').Series} Series */
 
 /** A result is recent if it is at most this much older than the patient's newest result. */
@@ -85,20 +88,25 @@ export function recentSeries(record) {
   return all.filter(({ latest, severity }, index) => severity || !formatResultTime(latest.resource) || !(instants[index] < newest - RECENT_MILLIS));
 }
 
-/** @type {(entry: Entry, view: View) => unknown} */
-function resultRow(entry, view) {
+/** @type {(entry: Entry, view: View, warnings: RecordWarnings) => unknown} */
+function resultRow(entry, view, warnings) {
   const { resource } = entry;
-  const { text, severity } = interpretResult(resource, view.record.subject);
+  const findings = warningsOf(entry, warnings).filter((each) => isFinding(each) && each.level !== 'info');
+  const own = interpretResult(resource, view.record.subject);
+  const text = findings.length > 0 ? join('; ', [...distinct(findings.map(heading)), withoutUnassessed(own.text)]) : own.text;
+  const severity = findings.length > 0 ? 'critical' : own.severity;
   const range = formatReferenceRanges(resource);
+  // A statement such as "Never smoked" has no range that could be missing.
+  const expectsRange = Boolean(range) || !('valueCodeableConcept' in resource || 'valueBoolean' in resource);
   return tag('tr', tag('th', plain(view.record.title(entry)), labelsOf(entry, view)),
     tag('td', tag(`span.${severity ?? ''}`, plain(formatResult(resource))), text && tag(severity ? `div.${severity}` : 'small', text), notesOf(entry, view)),
-    tag('td', tag('span.column', `${words.referenceRange}: `), range || tag('span.quiet', words.noRange)),
+    tag('td', expectsRange && [tag('span.column', `${words.referenceRange}: `), range || tag('span.quiet', words.noRange)]),
     tag('td', formatResultTime(resource) || words.undated, tag('small', recorders([entry], view))));
 }
 
-/** @type {(series: Series[], view: View) => unknown} */
-export const resultTables = (series, view) => Object.entries(words.categories).map(([category, title]) => {
+/** @type {(series: Series[], view: View, warnings: RecordWarnings) => unknown} */
+export const resultTables = (series, view, warnings) => Object.entries(words.categories).map(([category, title]) => {
   const rows = series.filter(({ latest }) => categoryOf(latest.resource) === category).flatMap(({ latest, concurrent }) => [latest, ...concurrent]);
   return rows.length > 0 && [tag('h3', title), tag('table',
-    tag('thead', tag('tr', [words.test, words.result, words.referenceRange, words.date].map((heading) => tag('th', heading)))), tag('tbody', rows.map((each) => resultRow(each, view))))];
+    tag('thead', tag('tr', [words.test, words.result, words.referenceRange, words.date].map((text) => tag('th', text)))), tag('tbody', rows.map((each) => resultRow(each, view, warnings))))];
 });

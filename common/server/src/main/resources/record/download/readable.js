@@ -1,14 +1,16 @@
 // Builds the summary that a patient can read: one HTML file without scripts, which opens in any browser.
 
-import { alertGroups, currentAllergies, differingValues } from '../chart/alerts.js';
+import { alertEntries, alertGroups, currentAllergies, differingValues } from '../chart/alerts.js';
 import { GAP_FLAG } from '../chart/import-gaps.js';
 import { describeGaps } from '../chart/notices.js';
 import { upcoming } from '../chart/visits.js';
+import { entryKey, NO_WARNINGS, requestWarnings } from '../clinical-warnings/rows.js';
 import { mayRead } from '../permissions.js';
 import { ALERT_TYPES } from '../reading/alert.js';
 import { DEVICE_TYPES, isInUse } from '../reading/device.js';
 import { distinct, join, lookup } from '../reading/json.js';
 import { hasInstructions } from '../reading/medication.js';
+import { categoryOf } from '../reading/observation.js';
 import { formatDeath, isDeceased, patientName } from '../reading/patient.js';
 import { formatDate } from '../reading/time.js';
 import { readRecord, Record as PatientRecord } from '../record.js';
@@ -22,12 +24,13 @@ import { withoutRestricted } from './unrestricted.js';
 
 /** @typedef {import('../view.js').Entry} Entry */
 /** @typedef {import('../view.js').View} View */
+/** @typedef {import('../clinical-warnings/rows.js').RecordWarnings} RecordWarnings */
 
 /**
  * @typedef {object} Section
  * @property {keyof typeof words.sections} name
  * @property {string[]} types the resource types that it lists
- * @property {(view: View) => unknown[]} content has only empty values if there is nothing to list
+ * @property {(view: View, warnings: RecordWarnings) => unknown[]} content has only empty values if there is nothing to list
  */
 
 /** These flags hide no entry, or have a notice of their own. */
@@ -60,11 +63,18 @@ function medications(view) {
   return [list(current, view, missing), uncertain.length > 0 && [tag('h3', words.uncertainMedications), list(uncertain, view)], absences(view, 'medications', [...current, ...uncertain])];
 }
 
-/** @param {View} view */
-function results(view) {
-  const series = recentSeries(view.record);
-  const omitted = view.record.reconciled.series().length - series.length;
-  return [series.length > 0 && [tag('p.quiet', words.resultsHint), resultTables(series, view)], omitted > 0 && tag('p.quiet', words.omittedResults(omitted))];
+/**
+ * A status that the alerts list, such as a pregnancy, is not repeated as a result.
+ *
+ * @type {(view: View, warnings: RecordWarnings) => unknown[]}
+ */
+function results(view, warnings) {
+  const recent = recentSeries(view.record);
+  const omitted = view.record.reconciled.series().length - recent.length;
+  const alerts = new Set(alertEntries(view).map(entryKey));
+  const series = recent.filter(({ latest, concurrent }) => ![latest, ...concurrent].every((each) => alerts.has(entryKey(each))));
+  return [warnings.hasFailed && notice(words.vitalSignsNotChecked), series.length > 0 && [tag('p.quiet', words.resultsHint), resultTables(series, view, warnings)],
+    omitted > 0 && tag('p.quiet', words.omittedResults(omitted)), recent.length > 0 && series.length === 0 && tag('p', words.resultsInAlerts)];
 }
 
 /**
@@ -91,10 +101,10 @@ const SECTIONS = [
   { name: 'visits', types: ['Appointment', 'Encounter'], content: (view) => [!isDeceased(view.record.subject) && list(upcoming(view.record), view)] },
 ];
 
-/** @type {(section: Section, view: View, isPartial: boolean) => unknown} */
-function section({ name, types, content }, view, isPartial) {
+/** @type {(section: Section, view: View, isPartial: boolean, warnings: RecordWarnings) => unknown} */
+function section({ name, types, content }, view, isPartial, warnings) {
   const readable = types.filter((type) => view.record.reads('medical') && mayRead(view.claims, type));
-  const parts = readable.length > 0 ? content(view).filter(Boolean) : [];
+  const parts = readable.length > 0 ? content(view, warnings).filter(Boolean) : [];
   const empty = tag('p', isPartial ? words.nothingShown : words.nothingRecorded);
   return tag('section', tag('h2', words.sections[name]), parts,
     readable.length < types.length ? notice(readable.length > 0 ? words.partlyReadable : words.notReadable) : parts.length === 0 && empty);
@@ -135,8 +145,9 @@ function notices(view, restricted) {
  *
  * @param {View} view
  * @param {boolean} restricted false if restricted entries have been removed from the record
+ * @param {RecordWarnings} warnings
  */
-function readableSummary(view, restricted) {
+function readableSummary(view, restricted, warnings) {
   const { record, consortium } = view;
   const patient = record.subject;
   const name = patientName(patient) || shared.nameless;
@@ -146,7 +157,7 @@ function readableSummary(view, restricted) {
     tag('header', tag('p.quiet', words.title), tag('h1', name),
       tag('p', join(' · ', [patient.birthDate && shared.born(formatDate(patient.birthDate)), lookup(shared.gender, patient.gender), formatDeath(patient)])),
       tag('p.quiet', words.created(date, consortium.name(record.organization)))),
-    tag('main', notices(view, restricted), SECTIONS.map((each) => section(each, view, isPartial))),
+    tag('main', notices(view, restricted), SECTIONS.map((each) => section(each, view, isPartial, warnings))),
     tag('footer', tag('p', words.scope(consortium.names(record.parties))), tag('p', words.advice), tag('p', shared.cardId(record.cards.map((/** @type {{card: string}} */ each) => each.card).join(', ')))));
 }
 
@@ -159,5 +170,7 @@ export async function fetchReadableSummary(view, restricted) {
   const whole = await readRecord(view.server, view.record.cards[0].card);
   const unread = whole.flags.filter((/** @type {{code: string}} */ flag) => flag.code === 'card-unread').length;
   const record = restricted ? whole : new PatientRecord(whole.cards.map(withoutRestricted), unread);
-  return readableSummary(createView({ ...view, record }), restricted);
+  const current = createView({ ...view, record });
+  const hasVitalSigns = record.of('Observation').some((/** @type {Entry} */ each) => categoryOf(each.resource) === 'vital-signs');
+  return readableSummary(current, restricted, hasVitalSigns ? await requestWarnings(current) : NO_WARNINGS);
 }

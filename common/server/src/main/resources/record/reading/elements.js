@@ -5,6 +5,7 @@ import { formatValue } from './datatypes.js';
 import { formatDosage, formatTiming } from './dosage.js';
 import { formatReferenceRange } from './interpretation.js';
 import { distinct, join, lookup, textOf } from './json.js';
+import { OVERRIDE } from './warning-override.js';
 import { terms } from './words.js';
 
 /** @typedef {import('./json.js').Json} Json */
@@ -28,6 +29,8 @@ const FORMATTERS = {
   'Observation.referenceRange': formatReferenceRange,
   Timing: formatTiming,
 };
+
+const R5_ELEMENT = /^http:\/\/hl7\.org\/fhir\/5\.0\/StructureDefinition\/extension-\w+\.(\w+)$/;
 
 /** @type {(text: string) => string} */
 const capitalize = (text) => text.charAt(0).toUpperCase() + text.slice(1);
@@ -70,13 +73,22 @@ export const loadStructures = () => (loaded ??= fetch(new URL('./r4.txt', import
  */
 export const elementLabel = (name) => lookup(terms.elements, name) ?? capitalize(name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`));
 
+/**
+ * Returns the label of an extension. One that stands for an element of FHIR R5 gets the label of that element.
+ *
+ * @type {(key: string, label: string, url: string) => string}
+ */
+function extensionLabel(key, label, url) {
+  const element = url === OVERRIDE ? 'warningOverride' : R5_ELEMENT.exec(url)?.[1];
+  return key === 'extension' && element ? elementLabel(element) : `${label}: ${url.replace(/^.*\/(?=.)/, '')}`;
+}
+
 /** @type {(key: string, label: string, type: string, value: Json, structures: Structures) => ElementNode} */
 function describeValue(key, label, type, value, structures) {
   const children = describeElements(value, type === 'Resource' ? textOf(value.resourceType) : type, structures);
   if (type === 'Extension') {
-    const name = textOf(value.url).replace(/^.*\/(?=.)/, '');
     const text = children.find((child) => child.key.startsWith('value'))?.text ?? '';
-    return { key, label: `${label}: ${name}`, type, value, text, children };
+    return { key, label: extensionLabel(key, label, textOf(value.url)), type, value, text, children };
   }
   return { key, label, type, value, text: lookup(FORMATTERS, type)?.(value) ?? formatValue(type, value), children };
 }

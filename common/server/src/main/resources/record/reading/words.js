@@ -173,7 +173,7 @@ const en = {
     category: 'Category', type: 'Type', intent: 'Intent', reaction: 'Reaction', manifestation: 'Manifestation', severity: 'Severity', substance: 'Substance',
     interpretation: 'Interpretation', referenceRange: 'Reference range', component: 'Component', conclusion: 'Conclusion', period: 'Period', reasonCode: 'Reason',
     bodySite: 'Body site', performer: 'Performed by', recorder: 'Recorded by', text: 'Text', div: 'Narrative', extension: 'Extension', modifierExtension: 'Modifier extension',
-    meta: 'Metadata', contained: 'Contained resource',
+    meta: 'Metadata', contained: 'Contained resource', effectiveDosePeriod: 'Period of use', warningOverride: 'Saved despite a warning',
   }),
 };
 
@@ -342,7 +342,7 @@ const de = {
     category: 'Kategorie', type: 'Art', intent: 'Absicht', reaction: 'Reaktion', manifestation: 'Symptom', severity: 'Schweregrad', substance: 'Substanz',
     interpretation: 'Bewertung', referenceRange: 'Referenzbereich', component: 'Teilwert', conclusion: 'Beurteilung', period: 'Zeitraum', reasonCode: 'Grund',
     bodySite: 'Körperstelle', performer: 'Durchgeführt von', recorder: 'Erfasst von', text: 'Text', div: 'Freitext', extension: 'Erweiterung', modifierExtension: 'Bedeutungsändernde Erweiterung',
-    meta: 'Metadaten', contained: 'Enthaltene Ressource',
+    meta: 'Metadaten', contained: 'Enthaltene Ressource', effectiveDosePeriod: 'Anwendungszeitraum', warningOverride: 'Trotz Warnung gespeichert',
   },
 };
 

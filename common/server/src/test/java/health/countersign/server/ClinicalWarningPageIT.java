@@ -68,6 +68,7 @@ class ClinicalWarningPageIT extends MemberApiTestBase {
         assertThat(dialog()).containsText("Impossible quantity");
         assertThat(dialog().locator(".evidence")).containsText("Anaphylaxis");
         assertThat(dialog().locator(".evidence")).containsText("Recorded by Clinic, Mar 4, 2020");
+        assertThat(dialog().innerText()).containsOnlyOnce("Mar 4, 2020").containsOnlyOnce("Recorded allergy");
         assertThat(dialog().locator(".warning-review")).isFocused();
         checkPage();
         click("Save anyway");
