@@ -8,7 +8,8 @@ import { terms } from './reconcile/words.js';
 /** @typedef {import('./view.js').View} View */
 
 /**
- * Names the practice that stated an entry, the member that signed it, and the date of the document.
+ * Names the practice that stated an entry, the member that signed it, and the date of the document. If another member first
+ * recorded the entry, that member comes first.
  *
  * @type {(entry: Entry, view: View) => string}
  */
@@ -16,7 +17,8 @@ export function sourceName(entry, { record, consortium }) {
   const member = consortium.name(entry.author);
   const { practice, time, isDocument } = record.reconciled.sources.of(entry);
   const name = practice && practice !== member ? terms.via(practice, member) : member;
-  return isDocument && time.day ? terms.inDocument(name, formatDate(time.day)) : name;
+  const current = isDocument && time.day ? terms.inDocument(name, formatDate(time.day)) : name;
+  return entry.firstAuthor ? terms.changedBy(consortium.name(entry.firstAuthor), current) : current;
 }
 
 /**

@@ -25,7 +25,7 @@ export const remarks = (entries, consortium) => [...group(entries.flatMap((each)
 export function source(entry, view) {
   const entries = currentEntries(entry);
   return [
-    el('small', {}, words.recordedBy(sourceNames(entries, view), entries.length === 1 && entry.at && formatInstant(entry.at))),
+    el('small', {}, words.recordedBy(sourceNames(entries, view), entries.length === 1 && entry.at && terms.lastSaved(formatInstant(entry.at)))),
     remarks(entries, view.consortium).map((text) => el('small', { class: 'remark review-remark' }, text)),
   ];
 }

@@ -3,11 +3,11 @@
 import { isGuardian, isPatientOrGuardian, isScopeLimited } from './permissions.js';
 
 /**
- * An entry of a card, as `/v1/cards/{card}` returns it. Only a Consent has `effect` and `excluded`. An entry that stands for
- * a reconciled line has that `line` and its `reading`.
+ * An entry of a card, as `/v1/cards/{card}` returns it. Only a Consent has `effect` and `excluded`. An entry has `firstAuthor`
+ * if another member than `author` first recorded it. An entry that stands for a reconciled line has that `line` and its `reading`.
  *
  * @typedef {{card: string, type: string, id: string, version: string, author: string, at?: number, resource: any, effect?: string, excluded?: string[],
- *   line?: import('./reconcile/line.js').Line, reading?: import('./reading/reading.js').Reading}} Entry
+ *   firstAuthor?: string, line?: import('./reconcile/line.js').Line, reading?: import('./reading/reading.js').Reading}} Entry
  */
 
 /**

@@ -6,8 +6,8 @@ import { fetchReadableSummary } from './download/readable.js';
 const RESTRICTED = { meta: { security: [{ system: 'http://terminology.hl7.org/CodeSystem/v3-Confidentiality', code: 'R' }] } };
 const subject = { reference: 'Patient/p' };
 
-const entries = (resources) => resources.map(({ author = 'clinic', restricted, ...resource }, index) => (
-  { type: resource.resourceType, id: `e${index}`, version: 'v', author, restricted, resource: { id: `e${index}`, subject, ...resource } }));
+const entries = (resources) => resources.map(({ author = 'clinic', firstAuthor, restricted, ...resource }, index) => (
+  { type: resource.resourceType, id: `e${index}`, version: 'v', author, firstAuthor, restricted, resource: { id: `e${index}`, subject, ...resource } }));
 
 function summary(resources, { flags = [], claims = {}, restricted = true, pending = [], name = 'Orr', warnings } = {}) {
   const card = {
@@ -53,6 +53,10 @@ test('every section lists its current entries with their source', async () => {
   assert.match(sectionOf(html, 'Implants'), /Wheelchair active/);
   assert.match(sectionOf(html, 'Upcoming'), /Checkup/);
   assert.doesNotMatch(html, /Digoxin|inactive|disorder|class="notice"/);
+});
+
+test('a changed entry names the organization that first recorded it', async () => {
+  assert.match(sectionOf(await summary([allergy('Latex', { firstAuthor: 'ward' })]), 'Allergies'), /Latex Recorded by WARD \(changed by CLINIC\)/);
 });
 
 test('old normal results are counted, and old abnormal ones are listed', async () => {

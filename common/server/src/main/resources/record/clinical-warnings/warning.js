@@ -5,7 +5,7 @@ import { join, lookup } from '../reading/json.js';
 import { formatDate } from '../reading/time.js';
 import { words } from './words.js';
 
-/** @typedef {{card: string, type: string, id: string, title: string, details: string, source: string, date: string}} Evidence */
+/** @typedef {{card: string, type: string, id: string, title: string, details: string, source: string, changedBy?: string, date: string}} Evidence */
 /** @typedef {{kind: string, reason: string, level: 'critical' | 'warning' | 'info', summary: string, detail: string, evidence: Evidence[]}} Warning */
 
 const NOT_CHECKED = 'not-checked';
@@ -40,8 +40,8 @@ const box = (level, title, ...content) => el('div', { class: 'clinical-warning',
   el('strong', {}, el('span', { 'aria-hidden': 'true' }, level === 'info' ? 'ℹ\uFE0E ' : '⚠\uFE0E '), title), content);
 
 /** @type {(evidence: Evidence) => HTMLElement} */
-const evidenceLine = ({ title, details, source, date }) => el('p', { class: 'evidence' }, join(' · ', [title, details]),
-  el('small', {}, join(', ', [words.recordedBy(source), formatDate(date)])));
+const evidenceLine = ({ title, details, source, changedBy, date }) => el('p', { class: 'evidence' }, join(' · ', [title, details]),
+  el('small', {}, join(', ', [words.recordedBy(source), formatDate(date), changedBy && words.changedBy(changedBy)])));
 
 /**
  * Returns the complete text of a warning without the sentences that quote its evidence, which the box lists in lines of

@@ -23,6 +23,8 @@ const en = {
   organism: phrase('organism: '),
   via: (/** @type {string} */ practice, /** @type {string} */ member) => `${practice} via ${member}`,
   inDocument: (/** @type {string} */ source, /** @type {string} */ day) => `${source} (document of ${day})`,
+  changedBy: (/** @type {string} */ first, /** @type {string} */ current) => `${first} (changed by ${current})`,
+  lastSaved: phrase('last saved '),
 
   roles: { earlier: 'earlier statement', overruled: 'overruled' },
   allEntries: (/** @type {number} */ count) => `All ${count} entries`,
@@ -53,6 +55,8 @@ const de = {
   organism: phrase('Erreger: '),
   via: (practice, member) => `${practice} über ${member}`,
   inDocument: (source, day) => `${source} (Dokument vom ${day})`,
+  changedBy: (first, current) => `${first} (geändert von ${current})`,
+  lastSaved: phrase('zuletzt gespeichert '),
 
   roles: { earlier: 'frühere Angabe', overruled: 'verworfen' },
   allEntries: (count) => `Alle ${count} Einträge`,

@@ -1,5 +1,6 @@
 // The form that corrects a patient's demographics.
 
+import { sourceName } from '../attribution.js';
 import { changeDialog, follow, newVersion } from '../change.js';
 import { el } from '../element.js';
 import { readRecord } from '../record.js';
@@ -83,7 +84,7 @@ export function openCorrection(entry, view) {
 
   changeDialog(view, {
     title: words.correct,
-    fields: [el('p', { class: 'form-patient' }, el('strong', {}, record.title(entry)), ' · ', shared.recordedBy(view.consortium.name(entry.author))), fields],
+    fields: [el('p', { class: 'form-patient' }, el('strong', {}, record.title(entry)), ' · ', shared.recordedBy(sourceName(entry, view))), fields],
     check: (values) => {
       const errors = checkValues(before, values, record.now);
       return Object.values(errors).some(Boolean) ? errors : { family: draft(values) === resource && words.errors.unchanged };

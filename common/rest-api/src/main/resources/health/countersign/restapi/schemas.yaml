@@ -316,6 +316,11 @@ Entry:
     author:
       description: The organization that wrote this version.
       $ref: "#/components/schemas/OrganizationId"
+    firstAuthor:
+      description: |
+        The organization that wrote the earliest version that the caller may read. Present only if it is not `author`.
+        A restricted version counts only while the entry is restricted.
+      $ref: "#/components/schemas/OrganizationId"
     receipt: {$ref: "#/components/schemas/Receipt"}
     restricted: {$ref: "#/components/schemas/Restricted"}
     replacedBy:

@@ -66,13 +66,19 @@ ClinicalWarning:
       type: array
       items:
         type: object
-        required: [card, type, id, title, details, author, source, date]
+        required: [card, type, id, title, details, author, firstAuthor, source, changedBy, date]
         properties:
           card: {$ref: "#/components/schemas/CardId"}
           type: {type: string}
           id: {type: string, description: The entry's id on its card.}
           title: {type: string}
           details: {type: string}
-          author: {$ref: "#/components/schemas/OrganizationId"}
-          source: {type: string, example: North Clinic via Hospital A}
+          author:
+            description: The organization that wrote the current version.
+            $ref: "#/components/schemas/OrganizationId"
+          firstAuthor:
+            description: The organization that first recorded the entry.
+            $ref: "#/components/schemas/OrganizationId"
+          source: {type: string, description: The name of the first author., example: North Clinic via Hospital A}
+          changedBy: {type: string, description: "The name of `author` if it is not the first author, or an empty string."}
           date: {type: string, description: "A FHIR date, or an empty string."}

@@ -52,6 +52,7 @@ class QueryPlanIT extends MemberApiTestBase {
             "faults",
             // The results of subqueries, whose own steps are checked.
             "pairs",
+            "revised",
             "counted");
 
     /** The wide steps that are harmless. Add one only if it stops early or does not run repeatedly. */

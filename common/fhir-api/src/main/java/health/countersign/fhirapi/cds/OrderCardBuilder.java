@@ -10,9 +10,7 @@ import health.countersign.fhir.warning.Evidence;
 import health.countersign.fhir.warning.WarningKind;
 import health.countersign.fhirapi.warning.RecordChecker;
 import health.countersign.fhirapi.warning.WarningService;
-import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -37,7 +35,7 @@ final class OrderCardBuilder {
 
     /** Returns the cards that need no record, such as those for an impossible quantity. */
     static List<CdsCard> checkWithoutRecord(HookRequest request, WarningService warnings, Instant now) {
-        ReadingContext context = ReadingContext.of(Clock.fixed(now, ZoneOffset.UTC))
+        ReadingContext context = ReadingContext.ofUnknownZone(now)
                 .withPatient(request.patient())
                 .withResolver(
                         reference -> request.resolve(reference.path("reference").asText()));

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the stored order or Medication that an id in a hook call names. The ids in a call are the client's own, so only
- * the entries of the client's organization count. An equal id in another organization's entry is a coincidence.
+ * the entries that the client's organization first recorded count. An equal id in another organization's entry is a coincidence.
  */
 final class OwnEntryFinder {
     private static final List<String> TYPES = List.of("Medication", "MedicationRequest", "ServiceRequest");
@@ -32,7 +32,7 @@ final class OwnEntryFinder {
                 .findFirst()
                 .map(type -> byType.computeIfAbsent(type, this::index).get(reference))
                 .filter(entries ->
-                        entries.stream().allMatch(entry -> entry.author().equals(organization)))
+                        entries.stream().allMatch(entry -> entry.firstAuthor().equals(organization)))
                 .map(entries -> entries.get(0).resource());
     }
 

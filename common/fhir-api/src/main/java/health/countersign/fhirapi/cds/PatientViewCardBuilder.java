@@ -1,19 +1,20 @@
 package health.countersign.fhirapi.cds;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.reading.Alerts;
 import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.Group;
 import health.countersign.fhir.reading.Reading;
 import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.reading.Severity;
 import health.countersign.fhir.reading.Texts;
+import health.countersign.fhir.reconcile.Attribution;
 import health.countersign.fhir.reconcile.Line;
 import health.countersign.fhir.reconcile.Reconciler;
 import health.countersign.fhir.reconcile.RecordEntry;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhir.warning.ClinicalWarning;
 import health.countersign.fhir.warning.Level;
+import health.countersign.fhir.warning.WarningEvaluator;
 import health.countersign.fhir.warning.WarningKind;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.fhirapi.search.RecordSubject;
@@ -24,7 +25,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,20 +45,20 @@ final class PatientViewCardBuilder {
 
     private static final String PENDING = "not yet countersigned";
     private static final String OBSERVATION = "Observation";
-    private static final List<String> ALERT_TYPES =
-            List.of("Flag", "Consent", "Condition", "ServiceRequest", OBSERVATION);
+    private static final String EMERGENCY = "emergency threshold reached";
     private static final Set<String> TYPES = Stream.concat(
-                    ALERT_TYPES.stream(),
+                    AlertFinder.TYPES.stream(),
                     Stream.of("AllergyIntolerance", "MedicationRequest", "MedicationStatement", "MedicationDispense"))
             .collect(Collectors.toUnmodifiableSet());
 
     private final RecordChecker checker;
     private final MedicalRecordReader record;
+    private final ForeignAuthorFinder foreignAuthors;
 
     /**
      * One fact.
      *
-     * @param entries the entries of other organizations that state the fact
+     * @param entries the entries from other organizations that state the fact
      * @param variants the statements that disagree or have another dosage
      */
     private record Fact(Reading reading, List<RecordEntry<CurrentResourceVersion>> entries, List<String> variants) {}
@@ -63,16 +66,18 @@ final class PatientViewCardBuilder {
     PatientViewCardBuilder(RecordChecker checker) {
         this.checker = checker;
         this.record = checker.record();
+        this.foreignAuthors = new ForeignAuthorFinder(checker);
     }
 
     List<CdsCard> build() {
         List<SearchWarning> gaps = record.warnings(TYPES).stream()
                 .filter(gap -> !gap.code().equals(SearchWarning.UNDECIDED))
                 .toList();
+        boolean isOnePerson = RecordSubject.of(record, gaps).isOnePerson();
         return Stream.of(
-                        card("critical-results", Level.CRITICAL, "Critical results", criticalResults(gaps)),
+                        card("critical-results", Level.CRITICAL, "Critical results", criticalResults(isOnePerson)),
                         card("allergies", Level.WARNING, "Allergies", listed(Reconciler.FactList.ALLERGIES)),
-                        card("alerts", Level.WARNING, "Alerts", alerts()),
+                        card("alerts", Level.WARNING, "Alerts", alerts(isOnePerson)),
                         card("medications", Level.INFO, "Medications", listed(Reconciler.FactList.MEDICATIONS)),
                         incomplete(gaps))
                 .flatMap(Optional::stream)
@@ -87,17 +92,34 @@ final class PatientViewCardBuilder {
     }
 
     /** Reconciles only the recent results, because an older result cannot displace a newer one. */
-    private Stream<Fact> criticalResults(List<SearchWarning> gaps) {
+    private Stream<Fact> criticalResults(boolean isOnePerson) {
         List<RecordEntry<CurrentResourceVersion>> recent =
                 checker.entriesOf(OBSERVATION).stream().filter(this::isRecent).toList();
         Reconciler<CurrentResourceVersion> results = new Reconciler<>(
                 type -> type.equals(OBSERVATION) ? recent : checker.entriesOf(type),
-                RecordSubject.of(record, gaps).isOnePerson(),
+                isOnePerson,
                 checker.context().zone());
         return results.results().stream()
                 .flatMap(series -> series.latest().stream())
+                .map(PatientViewCardBuilder::markEmergency)
                 .filter(line -> line.reading().severity() == Severity.CRITICAL)
                 .map(this::fact);
+    }
+
+    /** Makes a vital sign at an emergency threshold critical. It then no longer reads as "not assessed". */
+    private static Line<CurrentResourceVersion> markEmergency(Line<CurrentResourceVersion> line) {
+        if (line.current().stream().noneMatch(member -> WarningEvaluator.isEmergency(member.entry()))) {
+            return line;
+        }
+        Reading own = line.reading();
+        Reading marked = new Reading(
+                own.title(),
+                own.group(),
+                Severity.CRITICAL,
+                Texts.concat(own.labels(), List.of(EMERGENCY)),
+                Texts.texts(own.details(), detail -> detail.replaceFirst("(^|; other values )not assessed$", "")),
+                own.notes());
+        return new Line<>(marked, line.members(), line.variants());
     }
 
     /** An undated result may be recent. */
@@ -107,13 +129,29 @@ final class PatientViewCardBuilder {
         return time.equals(Instant.MIN) || time.isAfter(checker.context().now().minus(RECENT));
     }
 
-    private Stream<Fact> alerts() {
-        return ALERT_TYPES.stream()
-                .flatMap(type -> checker.entriesOf(type).stream())
-                .filter(entry -> isForeign(entry) && Alerts.isAlert(entry.resource(), entry.context()))
-                .filter(entry -> !ResourceReader.isEnteredInError(entry.resource()))
-                .map(entry ->
-                        new Fact(ResourceReader.read(entry.resource(), entry.context()), List.of(entry), List.of()));
+    /** A status that is observed repeatedly is listed once for each of its values, with the newest entry. */
+    private Stream<Fact> alerts(boolean isOnePerson) {
+        Map<String, Fact> facts = new LinkedHashMap<>();
+        for (RecordEntry<CurrentResourceVersion> entry : new AlertFinder(checker, isOnePerson).find(foreignAuthors::isForeign)) {
+            boolean isStatus = entry.item().type().equals(OBSERVATION);
+            Reading own = ResourceReader.read(entry.resource(), entry.context());
+            Reading reading = isStatus ? withValueInTitle(own) : own;
+            facts.putIfAbsent(
+                    isStatus ? reading.title() + reading.labels() + reading.notes() : entry.name(),
+                    new Fact(reading, List.of(entry), List.of()));
+        }
+        return facts.values().stream();
+    }
+
+    /** A card's summary has only titles, and a title such as "Pregnancy status" says nothing without its value. */
+    private static Reading withValueInTitle(Reading status) {
+        return new Reading(
+                Texts.join(": ", status.title(), Texts.firstOf(status.details())),
+                status.group(),
+                status.severity(),
+                status.labels(),
+                status.details().stream().skip(1).toList(),
+                status.notes());
     }
 
     private Fact fact(Line<CurrentResourceVersion> line) {
@@ -121,15 +159,11 @@ final class PatientViewCardBuilder {
                 line.reading(),
                 line.current().stream()
                         .map(Line.Member::entry)
-                        .filter(this::isForeign)
+                        .filter(foreignAuthors::isForeign)
                         .toList(),
                 line.variants().stream()
                         .map(member -> sourceOf(member.entry()) + member.roleSuffix() + ": " + textOf(member.reading()))
                         .toList());
-    }
-
-    private boolean isForeign(RecordEntry<CurrentResourceVersion> entry) {
-        return !entry.author().equals(record.access().caller().organization().value());
     }
 
     private Optional<CdsCard> card(String topic, Level level, String heading, Stream<Fact> candidates) {
@@ -185,10 +219,25 @@ final class PatientViewCardBuilder {
 
     private String sourceOf(RecordEntry<CurrentResourceVersion> entry) {
         String date = ClinicalTime.dateOf(entry.resource());
-        return checker.reconciler().sourceOf(entry).describe(record.nameOf(new OrganizationId(entry.author())))
+        Attribution attribution = checker.reconciler().attributionOf(entry, this::nameOf);
+        return attribution.recordedBy()
                 + (date.isEmpty() ? "" : ", " + ClinicalTime.formatDay(date))
+                + (attribution.changedBy().isEmpty() ? unnamedAuthorOf(entry) : ", changed by " + attribution.changedBy())
                 + (checker.isPending(entry) ? " (" + PENDING + ")" : "")
                 + (ConfidentialityCodes.ofResource(entry.resource()).isPresent() ? " (restricted entry)" : "");
+    }
+
+    /** Explains why an entry is listed although the caller's organization wrote its first and its current version. */
+    private String unnamedAuthorOf(RecordEntry<CurrentResourceVersion> entry) {
+        return foreignAuthors
+                .find(entry)
+                .filter(member -> entry.author().equals(record.access().caller().organization().value()))
+                .map(member -> ", based on an entry from " + nameOf(member))
+                .orElse("");
+    }
+
+    private String nameOf(String member) {
+        return record.nameOf(new OrganizationId(member));
     }
 
     private Optional<CdsCard> incomplete(List<SearchWarning> gaps) {

@@ -2,9 +2,12 @@ package health.countersign.fhirapi.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reconcile.RecordEntry;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.member.access.EntryAuthorFinder;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.HashMap;
@@ -24,6 +27,7 @@ public final class RecordEntryLoader {
     private final FhirResourceRenderer renderer;
     private final Map<String, List<RecordEntry<CurrentResourceVersion>>> byType = new HashMap<>();
     private final Map<String, Optional<JsonNode>> targets = new HashMap<>();
+    private final Map<CardId, EntryAuthorFinder> authorFinders = new HashMap<>();
 
     /**
      * Creates the loader for one request.
@@ -65,13 +69,25 @@ public final class RecordEntryLoader {
             CurrentResourceVersion entry, ResourceRepository.Content content) {
         ReadingContext onCard = context.withResolver(
                 reference -> resolve(entry.card(), reference.path("reference").asText()));
+        ChangeId change = content.change();
+        OrganizationId author = content.author();
         return new RecordEntry<>(
                 entry,
                 entry.card().toString(),
-                content.change().hex(),
-                content.author().value(),
+                change.hex(),
+                author.value(),
                 content.tree(),
-                onCard);
+                onCard,
+                () -> authorsOf(entry, change, author));
+    }
+
+    private List<String> authorsOf(CurrentResourceVersion entry, ChangeId change, OrganizationId author) {
+        return authorFinders
+                .computeIfAbsent(entry.card(), card -> new EntryAuthorFinder(record.access(), card))
+                .authorsOf(entry.type(), entry.id(), change, author)
+                .stream()
+                .map(OrganizationId::value)
+                .toList();
     }
 
     /** Resolves a reference on a card, but only to an allowed entry, because readings show the target's name. */

@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.member.link.IdentityWarning;
 import health.countersign.store.entry.CurrentResourceVersion;
-import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +40,7 @@ public record RecordSubject(MedicalRecordReader record, List<CurrentResourceVers
 
     /** Returns the context in which the entries are read. It has no patient if the caller may read none. */
     public ReadingContext context(Instant now) {
-        ReadingContext context = ReadingContext.of(Clock.fixed(now, ZoneOffset.UTC));
+        ReadingContext context = ReadingContext.ofUnknownZone(now);
         return mostComplete().map(this::withDeath).map(context::withPatient).orElse(context);
     }
 

@@ -142,7 +142,7 @@ final class SummarySectionSelector {
     }
 
     private String sourceName(RecordEntry<CurrentResourceVersion> entry) {
-        return reconciler.sourceOf(entry).describe(record.nameOf(new OrganizationId(entry.author())));
+        return reconciler.attributionOf(entry, member -> record.nameOf(new OrganizationId(member))).describe();
     }
 
     private List<String> notes(SummarySection section) {

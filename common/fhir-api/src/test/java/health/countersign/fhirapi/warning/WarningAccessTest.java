@@ -2,6 +2,7 @@ package health.countersign.fhirapi.warning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Handover;
@@ -173,17 +174,29 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
         assertThat(entriesMarkedAsRestricted(A)).containsExactlyInAnyOrder("o", "a");
     }
 
+    @Test
+    void cardNamesTheFirstAuthorOnlyIfThatVersionMayBeRead() {
+        ChangeId base = consortium.proposeAndCommit(A, InMemoryConsortium.change(card, ALLERGY)).proposal().id();
+        assertThat(renderCard(B).findValuesAsText("firstAuthor")).isEmpty();
+
+        consortium.write(B, InMemoryConsortium.change(card, Map.of(ALLERGY.name(), Optional.of(base)), ALLERGY));
+        assertThat(renderCard(B).findParents("firstAuthor"))
+                .extracting(entry -> entry.path("firstAuthor").asText() + " " + entry.path("author").asText())
+                .containsExactly(A + " " + B);
+
+        write(A, RestrictionFixtures.optOut("active"));
+        assertThat(renderCard(B).findValuesAsText("type")).contains("AllergyIntolerance");
+        assertThat(renderCard(B).findValuesAsText("firstAuthor")).isEmpty();
+    }
+
     private List<String> entriesMarkedAsRestricted(String member) {
+        return renderCard(member).findParents("restricted").stream().map(entry -> entry.path("id").asText()).toList();
+    }
+
+    private ObjectNode renderCard(String member) {
         InMemoryConsortium.MemberNode node = consortium.member(member);
-        CardJsonRenderer renderer = new CardJsonRenderer(
-                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
-        return node
-                .read(session -> renderer.card(staffAccess(node, session), card))
-                .orElseThrow()
-                .findParents("restricted")
-                .stream()
-                .map(entry -> entry.path("id").asText())
-                .toList();
+        CardJsonRenderer renderer = new CardJsonRenderer(node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
+        return node.read(session -> renderer.card(staffAccess(node, session), card)).orElseThrow();
     }
 
     private static ResourceAccessPolicy staffAccess(InMemoryConsortium.MemberNode node, SqlSession session) {

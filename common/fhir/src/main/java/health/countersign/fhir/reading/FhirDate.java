@@ -99,6 +99,13 @@ record FhirDate(LocalDateTime recorded, ChronoUnit precision, Optional<ZoneOffse
                 .orElse(text);
     }
 
+    /** Formats a date with its recorded time of day and offset, if it has them. */
+    static String formatAsRecorded(String text) {
+        return parse(text)
+                .map(date -> date.precision.isTimeBased() ? date.formatRecordedTime() : date.formatDay())
+                .orElse(text);
+    }
+
     private String formatDay() {
         return recorded.format(
                 switch (precision) {
@@ -113,6 +120,11 @@ record FhirDate(LocalDateTime recorded, ChronoUnit precision, Optional<ZoneOffse
         if (offset.isEmpty() || local.getDayOfMonth() == recorded.getDayOfMonth()) {
             return local.format(MINUTE);
         }
-        return recorded.format(MINUTE) + " UTC" + offset.get().getId().replace("Z", "");
+        return formatRecordedTime();
+    }
+
+    private String formatRecordedTime() {
+        return recorded.format(MINUTE)
+                + offset.map(each -> " UTC" + each.getId().replace("Z", "")).orElse("");
     }
 }

@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -17,10 +18,21 @@ import java.util.function.Function;
  * @param zone the reader's time zone, in which times are shown and dates without a time are interpreted
  * @param patient the Patient of the record, or a missing node if it is not known
  * @param resolver returns the resource of the same card that a Reference element points to
+ * @param showsOffsets whether times are shown as recorded, with their offsets, and not in {@code zone}
  */
 public record ReadingContext(
-        Instant now, ZoneId zone, JsonNode patient, Function<JsonNode, Optional<JsonNode>> resolver) {
+        Instant now, ZoneId zone, JsonNode patient, Function<JsonNode, Optional<JsonNode>> resolver, boolean showsOffsets) {
     private static final double DAY_MILLIS = 86_400_000;
+
+    /** Creates a context that shows times in the given zone. */
+    public ReadingContext(Instant now, ZoneId zone, JsonNode patient, Function<JsonNode, Optional<JsonNode>> resolver) {
+        this(now, zone, patient, resolver, false);
+    }
+
+    /** Returns a context for a reader whose time zone is not known. It shows each time with its recorded offset. */
+    public static ReadingContext ofUnknownZone(Instant now) {
+        return new ReadingContext(now, ZoneOffset.UTC, MissingNode.getInstance(), reference -> Optional.empty(), true);
+    }
 
     /** Returns a context with the clock's current instant and time zone, in which no reference resolves. */
     public static ReadingContext of(Clock clock) {
@@ -29,11 +41,11 @@ public record ReadingContext(
     }
 
     public ReadingContext withPatient(JsonNode resource) {
-        return new ReadingContext(now, zone, resource, resolver);
+        return new ReadingContext(now, zone, resource, resolver, showsOffsets);
     }
 
     public ReadingContext withResolver(Function<JsonNode, Optional<JsonNode>> lookup) {
-        return new ReadingContext(now, zone, patient, lookup);
+        return new ReadingContext(now, zone, patient, lookup, showsOffsets);
     }
 
     /** Returns whether all of a FHIR date lies in the past. */
@@ -74,6 +86,6 @@ public record ReadingContext(
     }
 
     String formatDateTime(String date) {
-        return FhirDate.formatDateTime(date, zone);
+        return showsOffsets ? FhirDate.formatAsRecorded(date) : FhirDate.formatDateTime(date, zone);
     }
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -98,6 +99,19 @@ public final class Reconciler<T> {
     /** Returns the source of an entry of any type. */
     public Source sourceOf(RecordEntry<T> entry) {
         return sources.of(entry);
+    }
+
+    /**
+     * Names the organizations that recorded and changed an entry of any type.
+     *
+     * @param memberName returns the name of a member organization for its id
+     */
+    public Attribution attributionOf(RecordEntry<T> entry, UnaryOperator<String> memberName) {
+        String current = sourceOf(entry).describe(memberName.apply(entry.author()));
+        String first = entry.firstAuthor();
+        return first.equals(entry.author())
+                ? new Attribution(current, "")
+                : new Attribution(memberName.apply(first), current);
     }
 
     private String personOf(RecordEntry<T> entry) {

@@ -8,6 +8,8 @@ import health.countersign.fhir.reading.ReadingContext;
 import health.countersign.fhir.reading.RecordedTime;
 import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.value.ConfidentialityCodes;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * One committed entry of a patient's record, as input for a {@link Reconciler}.
@@ -16,15 +18,32 @@ import health.countersign.fhir.value.ConfidentialityCodes;
  * @param version the id of the change that wrote this version
  * @param author the id of the member that signed this version
  * @param context resolves the references of the entry on its card
+ * @param authors returns the ids of the members that signed any version, starting with the one that first recorded the
+ *     entry. It is lazy, because few entries are ever attributed.
  */
 public record RecordEntry<T>(
-        T item, String card, String version, String author, JsonNode resource, ReadingContext context) {
+        T item, String card, String version, String author, JsonNode resource, ReadingContext context, Supplier<List<String>> authors) {
+    /** Creates an entry whose versions are all from one member. */
+    public RecordEntry(T item, String card, String version, String author, JsonNode resource, ReadingContext context) {
+        this(item, card, version, author, resource, context, () -> List.of(author));
+    }
+
+    /** Returns the id of the member that first recorded the entry. */
+    public String firstAuthor() {
+        return authors.get().get(0);
+    }
+
+    /** Returns whether one member signed every version of the entry. */
+    public boolean isOnlyBy(String member) {
+        return author.equals(member) && authors.get().stream().allMatch(member::equals);
+    }
+
     String type() {
         return text(resource, "resourceType");
     }
 
     /** Returns a name that is equal for all versions of an entry, and unique across cards. */
-    String name() {
+    public String name() {
         return nameOf(resource);
     }
 
@@ -33,7 +52,7 @@ public record RecordEntry<T>(
     }
 
     /** Returns the name of the entry that a reference of this entry points to, or an empty string. */
-    String targetName(JsonNode reference) {
+    public String targetName(JsonNode reference) {
         return reference.has("reference")
                 ? context.resolver().apply(reference).map(this::nameOf).orElse("")
                 : "";

@@ -145,11 +145,13 @@ final class DuplicateTestCheck<T> {
 
     /**
      * A routine test from an earlier day is repeated on purpose if the ordering organization did it, or if it belongs
-     * to the same stay. A result that the organization imported from a document was done elsewhere.
+     * to the same stay. A result that the organization imported from a document was done elsewhere. One that another
+     * organization recorded or corrected is not in the ordering organization's own system.
      */
     private boolean isMonitoring(PerformedTest<T> test, Item<T> order) {
         RecordEntry<T> result = test.entry();
-        boolean isOwn = result.author().equals(order.author())
+        String orderer = order.stored().map(RecordEntry::firstAuthor).orElse(order.author());
+        boolean isOwn = result.isOnlyBy(orderer)
                 && !builder.record().sourceOf(result).isDocument();
         boolean isSameStay = EntryKeys.overlap(
                 EntryKeys.targets(order.resource(), order.context(), "encounter"),

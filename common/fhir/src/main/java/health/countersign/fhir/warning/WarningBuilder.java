@@ -4,11 +4,13 @@ import static health.countersign.fhir.reading.FhirJson.text;
 import static health.countersign.fhir.reading.Texts.enclosed;
 import static health.countersign.fhir.reading.Texts.firstOf;
 import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.fhir.reading.Texts.prefixed;
 import static health.countersign.fhir.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.reading.ClinicalTime;
 import health.countersign.fhir.reading.Reading;
+import health.countersign.fhir.reconcile.Attribution;
 import health.countersign.fhir.reconcile.Reconciler;
 import health.countersign.fhir.reconcile.RecordEntry;
 import health.countersign.fhir.reconcile.Source;
@@ -61,19 +63,21 @@ record WarningBuilder<T>(Reconciler<T> record, UnaryOperator<String> memberName)
         return item.stored()
                 .map(entry -> join(
                         ", ",
-                        memberName.apply(entry.author()),
-                        ClinicalTime.formatDay(dateOf(entry, record.sourceOf(entry)))))
+                        memberName.apply(entry.firstAuthor()),
+                        ClinicalTime.formatDay(dateOf(entry, record.sourceOf(entry))),
+                        when(!entry.firstAuthor().equals(entry.author()), "changed by " + memberName.apply(entry.author()))))
                 .orElse("same request");
     }
 
     private Evidence<T> evidenceOf(RecordEntry<T> entry, Reading reading) {
-        Source source = record.sourceOf(entry);
+        Attribution attribution = record.attributionOf(entry, memberName);
         return new Evidence<>(
                 entry,
                 reading.title(),
                 reading.summary(),
-                source.describe(memberName.apply(entry.author())),
-                dateOf(entry, source));
+                attribution.recordedBy(),
+                attribution.changedBy(),
+                dateOf(entry, record.sourceOf(entry)));
     }
 
     private static String dateOf(RecordEntry<?> entry, Source source) {
@@ -87,6 +91,7 @@ record WarningBuilder<T>(Reconciler<T> record, UnaryOperator<String> memberName)
 
     private static String describeOrigin(Evidence<?> evidence) {
         return "recorded by " + evidence.source() + ", "
-                + firstOf(ClinicalTime.formatDay(evidence.date()), "date not recorded");
+                + firstOf(ClinicalTime.formatDay(evidence.date()), "date not recorded")
+                + prefixed(", changed by ", evidence.changedBy());
     }
 }

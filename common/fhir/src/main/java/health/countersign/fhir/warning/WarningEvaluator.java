@@ -72,6 +72,13 @@ public final class WarningEvaluator<T> {
         return CheckScope.includes(resource);
     }
 
+    /** Returns whether an Observation is a recent vital sign at an emergency threshold. */
+    public static boolean isEmergency(RecordEntry<?> observation) {
+        return findingsOf(observation).stream()
+                .anyMatch(finding ->
+                        finding.kind() == WarningKind.EMERGENCY_VITAL_SIGN && finding.level() == Level.CRITICAL);
+    }
+
     /**
      * Returns the warnings of each draft, most urgent first. The drafts are also compared with each other, so pass the
      * allergies and the stopped orders of the same request too.

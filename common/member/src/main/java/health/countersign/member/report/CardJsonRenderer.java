@@ -17,6 +17,7 @@ import health.countersign.fhir.account.Debtor;
 import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ConsentEffect;
+import health.countersign.member.access.EntryAuthorFinder;
 import health.countersign.member.access.FilteredPager;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.ConsentAccessEvaluator;
@@ -104,6 +105,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
         Map<ChangeId, ObjectNode> changeFields = new HashMap<>();
         Set<ChangeId> restricted = new RestrictedChangeTable(session).of(card);
         Map<String, ObjectNode> claims = claimFields(access, card, entries);
+        EntryAuthorFinder authors = new EntryAuthorFinder(access, card);
         for (EntryVersion entry : entries) {
             ObjectNode node = ((ArrayNode) sections.path(entry.section().wire()).path("entries")).addObject();
             node.put("type", entry.type());
@@ -120,6 +122,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                 Supplier<Header> header = () ->
                         changes.find(entry.change()).orElseThrow().evidence().header();
                 node.set("remarks", remarks.of(entry.change(), header, receipt.approvals(), entry.position()));
+                addFirstAuthor(node, entry, receipt.author(), authors);
             }
             if (entry.type().equals(CLAIM) && claims.containsKey(entry.id())) {
                 node.setAll(claims.get(entry.id()));
@@ -128,6 +131,14 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                 addEffect(node, effectOf(entry, access, card));
             }
             node.putRawValue("resource", raw(entry.body()));
+        }
+    }
+
+    private static void addFirstAuthor(
+            ObjectNode node, EntryVersion entry, OrganizationId author, EntryAuthorFinder authors) {
+        OrganizationId first = authors.authorsOf(entry.type(), entry.id(), entry.change(), author).get(0);
+        if (!first.equals(author)) {
+            node.put("firstAuthor", first.value());
         }
     }
 

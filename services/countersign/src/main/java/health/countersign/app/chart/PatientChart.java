@@ -137,7 +137,8 @@ public final class PatientChart {
                 text(node, "version"),
                 text(node, "author"),
                 entry.resource(),
-                contextOf(entry.card()));
+                contextOf(entry.card()),
+                () -> List.of(firstOf(text(node, "firstAuthor"), text(node, "author")), text(node, "author")));
     }
 
     boolean isOnePerson() {
@@ -296,9 +297,9 @@ public final class PatientChart {
         return prefixed("by ", join(", ", names, when(all.size() == 1, formatTime(entry.node(), DAY))));
     }
 
-    /** Names the practice that stated an entry, and the member that signed it. */
+    /** Names the practice that stated an entry, the member that first signed it, and any member that changed it. */
     String sourceName(ChartEntry entry) {
-        return reconciler.sourceOf(toRecordEntry(entry)).describe(name(text(entry.node(), "author")));
+        return reconciler.attributionOf(toRecordEntry(entry), this::name).describe();
     }
 
     private String formatTime(JsonNode authored, DateTimeFormatter format) {

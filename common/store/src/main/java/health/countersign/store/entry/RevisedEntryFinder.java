@@ -1,0 +1,49 @@
+package health.countersign.store.entry;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.store.content.StoredBodyCodec;
+import health.countersign.store.engine.SqlSession;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the versions of those entries of a card that were written more than once. Each method runs one query. */
+public record RevisedEntryFinder(SqlSession session) {
+    /** The subquery reads only an index, so an entry with a single version costs almost nothing. */
+    private static final String FROM =
+            " FROM (SELECT id, type FROM entries WHERE card = ? GROUP BY id, type HAVING count(*) > 1) revised"
+                    + " CROSS JOIN entries e CROSS JOIN proposals p CROSS JOIN changes c"
+                    + " WHERE e.card = ? AND e.id = revised.id AND e.type = revised.type AND p.ord = e.ord"
+                    + " AND c.change_id = p.change_id";
+
+    /** A committed version of an entry, and the member that signed it. */
+    public record SignedVersion(String type, String id, ChangeId change, OrganizationId author) {}
+
+    /** Returns the committed versions in the order of the ledger. */
+    public List<SignedVersion> versions(CardId card) {
+        return session.list(
+                "SELECT e.type, e.id, p.change_id, p.author" + FROM + " ORDER BY c.seq, c.place",
+                RevisedEntryFinder::row,
+                card.value(),
+                card.value());
+    }
+
+    /** Returns the bodies of the committed versions. */
+    public Map<SignedVersion, Bytes> bodies(CardId card) {
+        return session.map(
+                "SELECT e.type, e.id, p.change_id, p.author, e.body" + FROM,
+                RevisedEntryFinder::row,
+                row -> StoredBodyCodec.decode(row.getBytes(5)),
+                card.value(),
+                card.value());
+    }
+
+    private static SignedVersion row(ResultSet row) throws SQLException {
+        return new SignedVersion(
+                row.getString(1), row.getString(2), new ChangeId(row.getString(3)), new OrganizationId(row.getString(4)));
+    }
+}
