@@ -30,7 +30,8 @@ record AlertFinder(RecordChecker checker, boolean isOnePerson) {
                 .flatMap(entries -> entries)
                 .filter(entry -> !ResourceReader.isEnteredInError(entry.resource()))
                 .toList();
-        return ClinicalTime.newestFirst(all, RecordEntry::resource, checker.context().zone());
+        return ClinicalTime.newestFirst(
+                all, RecordEntry::resource, checker.context().zone());
     }
 
     /** Most records state no pregnancy, so the entries that can end one are read only if there is a candidate. */
@@ -53,9 +54,11 @@ record AlertFinder(RecordChecker checker, boolean isOnePerson) {
     }
 
     /** A Device is left out if a statement about its use is shown, which says more. */
-    private Stream<RecordEntry<CurrentResourceVersion>> implants(Predicate<RecordEntry<CurrentResourceVersion>> filter) {
+    private Stream<RecordEntry<CurrentResourceVersion>> implants(
+            Predicate<RecordEntry<CurrentResourceVersion>> filter) {
         List<RecordEntry<CurrentResourceVersion>> all = entriesOf("Device", "DeviceUseStatement")
-                .filter(entry -> ResourceReader.read(entry.resource(), entry.context()).group() == Group.CURRENT)
+                .filter(entry ->
+                        ResourceReader.read(entry.resource(), entry.context()).group() == Group.CURRENT)
                 .filter(filter)
                 .toList();
         Set<String> stated = all.stream()

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the stored order or Medication that an id in a hook call names. The ids in a call are the client's own, so only
- * the entries that the client's organization first recorded count. An equal id in another organization's entry is a coincidence.
+ * the entries that the client's organization first recorded count. An equal id in another organization's entry is a
+ * coincidence.
  */
 final class OwnEntryFinder {
     private static final List<String> TYPES = List.of("Medication", "MedicationRequest", "ServiceRequest");

@@ -132,7 +132,8 @@ final class PatientViewCardBuilder {
     /** A status that is observed repeatedly is listed once for each of its values, with the newest entry. */
     private Stream<Fact> alerts(boolean isOnePerson) {
         Map<String, Fact> facts = new LinkedHashMap<>();
-        for (RecordEntry<CurrentResourceVersion> entry : new AlertFinder(checker, isOnePerson).find(foreignAuthors::isForeign)) {
+        for (RecordEntry<CurrentResourceVersion> entry :
+                new AlertFinder(checker, isOnePerson).find(foreignAuthors::isForeign)) {
             boolean isStatus = entry.item().type().equals(OBSERVATION);
             Reading own = ResourceReader.read(entry.resource(), entry.context());
             Reading reading = isStatus ? withValueInTitle(own) : own;
@@ -222,7 +223,9 @@ final class PatientViewCardBuilder {
         Attribution attribution = checker.reconciler().attributionOf(entry, this::nameOf);
         return attribution.recordedBy()
                 + (date.isEmpty() ? "" : ", " + ClinicalTime.formatDay(date))
-                + (attribution.changedBy().isEmpty() ? unnamedAuthorOf(entry) : ", changed by " + attribution.changedBy())
+                + (attribution.changedBy().isEmpty()
+                        ? unnamedAuthorOf(entry)
+                        : ", changed by " + attribution.changedBy())
                 + (checker.isPending(entry) ? " (" + PENDING + ")" : "")
                 + (ConfidentialityCodes.ofResource(entry.resource()).isPresent() ? " (restricted entry)" : "");
     }
@@ -231,7 +234,8 @@ final class PatientViewCardBuilder {
     private String unnamedAuthorOf(RecordEntry<CurrentResourceVersion> entry) {
         return foreignAuthors
                 .find(entry)
-                .filter(member -> entry.author().equals(record.access().caller().organization().value()))
+                .filter(member -> entry.author()
+                        .equals(record.access().caller().organization().value()))
                 .map(member -> ", based on an entry from " + nameOf(member))
                 .orElse("");
     }

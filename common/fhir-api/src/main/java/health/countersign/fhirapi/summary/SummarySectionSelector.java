@@ -142,7 +142,9 @@ final class SummarySectionSelector {
     }
 
     private String sourceName(RecordEntry<CurrentResourceVersion> entry) {
-        return reconciler.attributionOf(entry, member -> record.nameOf(new OrganizationId(member))).describe();
+        return reconciler
+                .attributionOf(entry, member -> record.nameOf(new OrganizationId(member)))
+                .describe();
     }
 
     private List<String> notes(SummarySection section) {

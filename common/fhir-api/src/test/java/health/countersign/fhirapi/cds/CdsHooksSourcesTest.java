@@ -26,7 +26,8 @@ class CdsHooksSourcesTest extends CdsHooksFixture {
     @Test
     void anEditedEntryStaysListedAndNamesBothOrganizations() {
         ChangeId first = commit(A, entry(ALLERGY, "a", PENICILLIN));
-        ProposalSubmitted edit = consortium.propose(B, update(first, entry(ALLERGY, "a", PENICILLIN + ",'criticality':'high'")));
+        ProposalSubmitted edit =
+                consortium.propose(B, update(first, entry(ALLERGY, "a", PENICILLIN + ",'criticality':'high'")));
         assertThat(view()).containsPattern("(?i)Penicillin.* hospital.a, Apr 2, 2019");
 
         consortium.commit(edit);
@@ -91,12 +92,15 @@ class CdsHooksSourcesTest extends CdsHooksFixture {
 
     @Test
     void alertsIncludeImplantsAndAPregnancyUntilItEnds() {
-        String status = "'status':'final','code':{'text':'Pregnancy status'},'effectiveDateTime':'%s','valueCodeableConcept':{'text':'%s'}";
+        String status =
+                "'status':'final','code':{'text':'Pregnancy status'},"
+                + "'effectiveDateTime':'%s','valueCodeableConcept':{'text':'%s'}";
         commit(A, entry(RESULT, "p1", status.formatted(daysAgo(60), "Pregnant")));
         commit(A, entry(RESULT, "p2", status.formatted(daysAgo(30), "Pregnant")));
         commit(A, entry("Device", "d1", "'status':'active','type':{'text':'Cardiac pacemaker'}"));
         commit(A, entry("Device", "d2", "'status':'active','type':{'text':'Wheelchair'}"));
-        assertThat(view()).startsWith("Alerts from other organizations: Cardiac pacemaker; Pregnancy status: Pregnant\n");
+        assertThat(view())
+                .startsWith("Alerts from other organizations: Cardiac pacemaker; Pregnancy status: Pregnant\n");
 
         commit(B, entry(RESULT, "p3", status.formatted(daysAgo(2), "Not pregnant")));
         assertThat(view()).contains("pacemaker").doesNotContain("Pregnan");
@@ -119,16 +123,23 @@ class CdsHooksSourcesTest extends CdsHooksFixture {
     }
 
     private String sign(String type, String fields) {
-        String order = "{'resourceType':'%s','id':'draft','subject':{'reference':'Patient/77'},%s}".formatted(type, fields);
+        String order =
+                "{'resourceType':'%s','id':'draft','subject':{'reference':'Patient/77'},%s}".formatted(type, fields);
         return text(request("order-sign", IDENTIFIED, order)).replace("\\", "");
     }
 
     private ChangeId commit(String author, Content.Entry entry) {
-        return consortium.proposeAndCommit(author, InMemoryConsortium.change(card, entry)).proposal().id();
+        return consortium
+                .proposeAndCommit(author, InMemoryConsortium.change(card, entry))
+                .proposal()
+                .id();
     }
 
     private ChangeId commit(String author, ChangeId base, Content.Entry entry) {
-        return consortium.proposeAndCommit(author, update(base, entry)).proposal().id();
+        return consortium
+                .proposeAndCommit(author, update(base, entry))
+                .proposal()
+                .id();
     }
 
     private Submission update(ChangeId base, Content.Entry entry) {
@@ -137,7 +148,10 @@ class CdsHooksSourcesTest extends CdsHooksFixture {
 
     private static Content.Entry entry(String type, String id, String fields) {
         String subject = type.equals(ALLERGY) || type.equals("Device") ? "patient" : "subject";
-        return InMemoryConsortium.entry(type, id, "%s,'%s':{'reference':'Patient/p1'}".formatted(fields, subject).replace('\'', '"'));
+        return InMemoryConsortium.entry(
+                type,
+                id,
+                "%s,'%s':{'reference':'Patient/p1'}".formatted(fields, subject).replace('\'', '"'));
     }
 
     private static String medication(String name, String status) {

@@ -176,12 +176,16 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
 
     @Test
     void cardNamesTheFirstAuthorOnlyIfThatVersionMayBeRead() {
-        ChangeId base = consortium.proposeAndCommit(A, InMemoryConsortium.change(card, ALLERGY)).proposal().id();
+        ChangeId base = consortium
+                .proposeAndCommit(A, InMemoryConsortium.change(card, ALLERGY))
+                .proposal()
+                .id();
         assertThat(renderCard(B).findValuesAsText("firstAuthor")).isEmpty();
 
         consortium.write(B, InMemoryConsortium.change(card, Map.of(ALLERGY.name(), Optional.of(base)), ALLERGY));
         assertThat(renderCard(B).findParents("firstAuthor"))
-                .extracting(entry -> entry.path("firstAuthor").asText() + " " + entry.path("author").asText())
+                .extracting(entry -> entry.path("firstAuthor").asText() + " "
+                        + entry.path("author").asText())
                 .containsExactly(A + " " + B);
 
         write(A, RestrictionFixtures.optOut("active"));
@@ -190,13 +194,17 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
     }
 
     private List<String> entriesMarkedAsRestricted(String member) {
-        return renderCard(member).findParents("restricted").stream().map(entry -> entry.path("id").asText()).toList();
+        return renderCard(member).findParents("restricted").stream()
+                .map(entry -> entry.path("id").asText())
+                .toList();
     }
 
     private ObjectNode renderCard(String member) {
         InMemoryConsortium.MemberNode node = consortium.member(member);
-        CardJsonRenderer renderer = new CardJsonRenderer(node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
-        return node.read(session -> renderer.card(staffAccess(node, session), card)).orElseThrow();
+        CardJsonRenderer renderer = new CardJsonRenderer(
+                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
+        return node.read(session -> renderer.card(staffAccess(node, session), card))
+                .orElseThrow();
     }
 
     private static ResourceAccessPolicy staffAccess(InMemoryConsortium.MemberNode node, SqlSession session) {

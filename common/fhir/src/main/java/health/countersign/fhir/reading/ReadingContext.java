@@ -21,7 +21,11 @@ import java.util.function.Function;
  * @param showsOffsets whether times are shown as recorded, with their offsets, and not in {@code zone}
  */
 public record ReadingContext(
-        Instant now, ZoneId zone, JsonNode patient, Function<JsonNode, Optional<JsonNode>> resolver, boolean showsOffsets) {
+        Instant now,
+        ZoneId zone,
+        JsonNode patient,
+        Function<JsonNode, Optional<JsonNode>> resolver,
+        boolean showsOffsets) {
     private static final double DAY_MILLIS = 86_400_000;
 
     /** Creates a context that shows times in the given zone. */

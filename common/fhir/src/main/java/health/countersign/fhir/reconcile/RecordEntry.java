@@ -22,7 +22,13 @@ import java.util.function.Supplier;
  *     entry. It is lazy, because few entries are ever attributed.
  */
 public record RecordEntry<T>(
-        T item, String card, String version, String author, JsonNode resource, ReadingContext context, Supplier<List<String>> authors) {
+        T item,
+        String card,
+        String version,
+        String author,
+        JsonNode resource,
+        ReadingContext context,
+        Supplier<List<String>> authors) {
     /** Creates an entry whose versions are all from one member. */
     public RecordEntry(T item, String card, String version, String author, JsonNode resource, ReadingContext context) {
         this(item, card, version, author, resource, context, () -> List.of(author));

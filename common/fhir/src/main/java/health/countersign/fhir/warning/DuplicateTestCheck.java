@@ -151,8 +151,8 @@ final class DuplicateTestCheck<T> {
     private boolean isMonitoring(PerformedTest<T> test, Item<T> order) {
         RecordEntry<T> result = test.entry();
         String orderer = order.stored().map(RecordEntry::firstAuthor).orElse(order.author());
-        boolean isOwn = result.isOnlyBy(orderer)
-                && !builder.record().sourceOf(result).isDocument();
+        boolean isOwn =
+                result.isOnlyBy(orderer) && !builder.record().sourceOf(result).isDocument();
         boolean isSameStay = EntryKeys.overlap(
                 EntryKeys.targets(order.resource(), order.context(), "encounter"),
                 EntryKeys.targets(result.resource(), result.context(), "encounter"));

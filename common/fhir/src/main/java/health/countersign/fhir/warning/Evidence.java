@@ -11,4 +11,5 @@ import health.countersign.fhir.reconcile.RecordEntry;
  * @param changedBy another organization that wrote the current version, or an empty string
  * @param date a FHIR date, or an empty string if the entry has none
  */
-public record Evidence<T>(RecordEntry<T> entry, String title, String details, String source, String changedBy, String date) {}
+public record Evidence<T>(
+        RecordEntry<T> entry, String title, String details, String source, String changedBy, String date) {}

@@ -65,7 +65,9 @@ record WarningBuilder<T>(Reconciler<T> record, UnaryOperator<String> memberName)
                         ", ",
                         memberName.apply(entry.firstAuthor()),
                         ClinicalTime.formatDay(dateOf(entry, record.sourceOf(entry))),
-                        when(!entry.firstAuthor().equals(entry.author()), "changed by " + memberName.apply(entry.author()))))
+                        when(
+                                !entry.firstAuthor().equals(entry.author()),
+                                "changed by " + memberName.apply(entry.author()))))
                 .orElse("same request");
     }
 

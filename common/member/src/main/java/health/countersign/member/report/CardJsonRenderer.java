@@ -136,7 +136,8 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
 
     private static void addFirstAuthor(
             ObjectNode node, EntryVersion entry, OrganizationId author, EntryAuthorFinder authors) {
-        OrganizationId first = authors.authorsOf(entry.type(), entry.id(), entry.change(), author).get(0);
+        OrganizationId first = authors.authorsOf(entry.type(), entry.id(), entry.change(), author)
+                .get(0);
         if (!first.equals(author)) {
             node.put("firstAuthor", first.value());
         }

@@ -44,6 +44,9 @@ public record RevisedEntryFinder(SqlSession session) {
 
     private static SignedVersion row(ResultSet row) throws SQLException {
         return new SignedVersion(
-                row.getString(1), row.getString(2), new ChangeId(row.getString(3)), new OrganizationId(row.getString(4)));
+                row.getString(1),
+                row.getString(2),
+                new ChangeId(row.getString(3)),
+                new OrganizationId(row.getString(4)));
     }
 }
