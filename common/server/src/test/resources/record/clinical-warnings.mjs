@@ -89,4 +89,6 @@ test('the text of a box does not repeat its evidence, and keeps everything else'
   assert.equal(explanation({ summary: 'Short', detail, evidence }), `${statement} Naproxen, in the same request.`);
   assert.equal(explanation({ summary: 'Short', detail: statement, evidence: [] }), statement);
   assert.equal(explanation({ summary: 'Short', detail: 'Other wording.', evidence }), 'Short');
+  const changed = `${statement} Aspirin, recorded by Clinic, May 2, 2024, changed by St. Mary.`;
+  assert.equal(explanation({ summary: 'Short', detail: changed, evidence: [{ ...evidence[1], changedBy: 'St. Mary' }] }), statement);
 });

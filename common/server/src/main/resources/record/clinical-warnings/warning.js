@@ -51,13 +51,14 @@ const evidenceLine = ({ title, details, source, changedBy, date }) => el('p', { 
  */
 export function explanation({ summary, detail, evidence }) {
   let text = detail;
-  for (const { title, details, source } of evidence) {
+  for (const { title, details, source, changedBy } of evidence) {
     const quotation = ` ${title}${details && ` (${details})`}, recorded by ${source}, `;
     const start = text.indexOf(quotation);
-    // The date follows, and ends the sentence.
-    const end = text.indexOf('.', start + quotation.length);
+    // The date follows, and then any organization that changed the entry. Its name can contain a period.
+    const ending = changedBy ? `, changed by ${changedBy}.` : '.';
+    const end = text.indexOf(ending, start + quotation.length);
     if (start < 0 || end < 0) return summary;
-    text = text.slice(0, start) + text.slice(end + 1);
+    text = text.slice(0, start) + text.slice(end + ending.length);
   }
   return text;
 }

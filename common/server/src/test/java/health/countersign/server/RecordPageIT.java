@@ -59,7 +59,8 @@ class RecordPageIT extends MemberApiTestBase {
         find(family + " 3.2.1980");
 
         assertThat(record.section("Summary", "Current medications")).containsText("10 mg twice daily");
-        assertThat(record.section("Summary", "Current medications")).containsText("Recorded by Hospital A (changed by Clinic), last saved ");
+        assertThat(record.section("Summary", "Current medications"))
+                .containsText("Recorded by Hospital A (changed by Clinic), last saved ");
         assertThat(page.locator(".allergies")).containsText("Penicillin");
         assertThat(record.section("History", "Version history")).containsText("5 mg twice daily → 10 mg twice daily");
         assertThat(record.section("Sharing", "Access log")).containsText("treatment");

@@ -92,8 +92,7 @@ class CdsHooksSourcesTest extends CdsHooksFixture {
 
     @Test
     void alertsIncludeImplantsAndAPregnancyUntilItEnds() {
-        String status =
-                "'status':'final','code':{'text':'Pregnancy status'},"
+        String status = "'status':'final','code':{'text':'Pregnancy status'},"
                 + "'effectiveDateTime':'%s','valueCodeableConcept':{'text':'%s'}";
         commit(A, entry(RESULT, "p1", status.formatted(daysAgo(60), "Pregnant")));
         commit(A, entry(RESULT, "p2", status.formatted(daysAgo(30), "Pregnant")));
