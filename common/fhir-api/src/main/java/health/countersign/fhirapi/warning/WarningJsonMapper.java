@@ -52,7 +52,7 @@ final class WarningJsonMapper {
                             .put("title", each.title())
                             .put("details", each.details())
                             .put("author", each.entry().author())
-                            .put("firstAuthor", each.entry().firstAuthor())
+                            .put("firstAuthor", each.firstAuthor())
                             .put("source", each.source())
                             .put("changedBy", each.changedBy())
                             .put("date", each.date()));

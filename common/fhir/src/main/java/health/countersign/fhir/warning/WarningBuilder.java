@@ -77,6 +77,7 @@ record WarningBuilder<T>(Reconciler<T> record, UnaryOperator<String> memberName)
                 entry,
                 reading.title(),
                 reading.summary(),
+                entry.firstAuthor(),
                 attribution.recordedBy(),
                 attribution.changedBy(),
                 dateOf(entry, record.sourceOf(entry)));
