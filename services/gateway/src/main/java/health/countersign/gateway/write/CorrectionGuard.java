@@ -69,10 +69,11 @@ record CorrectionGuard(
         return keepEnded(!sender.lists(before));
     }
 
-    /** Returns whether the sender adds the entry explicitly, after withdrawing it, or as a first report of its own. */
+    /** Returns whether the sender adds the entry explicitly, after a withdrawal, or as a first report of its own. */
     private boolean isAddedAgain() {
         return (update.isExplicitAddition() && !sender.isRecordedIn(before))
                 || (sender.hasListed(before) && !sender.lists(before))
+                || (SenderListing.isWithdrawn(before) && !hasEnded(next))
                 || SenderListing.isOnlyFromOthers(before, sender.organization());
     }
 

@@ -105,6 +105,18 @@ class CorrectedEntryResendTest {
     }
 
     @Test
+    void signedNoteDoesNotKeepAWithdrawnAllergyEnded() throws Exception {
+        fixture.deliver(adt(10, RASH));
+        fixture.deliver(adt(11, "IAM|1|DA|^Penicillin|MO|Rash|D"));
+        ObjectNode note = card.all(ALLERGY).get(0).withArrayProperty("note").addObject();
+        note.put("authorString", "Dr. Lee").put("text", "Positive skin test");
+
+        fixture.deliver(adt(12, RASH).replace("|LAB|", "|WARD|"));
+
+        assertThat(card.lines(ALLERGY, CLINICAL)).contains("active");
+    }
+
+    @Test
     void repetitionKeepsAConfirmation() throws Exception {
         String unconfirmed = "IAM|1|DA|^Penicillin|MO|Rash|U" + "|".repeat(11) + "U";
         fixture.deliver(adt(10, unconfirmed));
