@@ -8,7 +8,7 @@ steps:
     resources:
       - resourceType: Patient
         id: <patient>
-        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.1", value: A-318260}]
+        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.1", value: A-318260, assigner: {display: Hospital A}}]
         name: [{family: Raman, given: [Priya]}]
         gender: female
         birthDate: "1985-11-23"

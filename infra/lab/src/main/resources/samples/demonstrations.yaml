@@ -6,7 +6,7 @@ steps:
     resources:
       - resourceType: Patient
         id: <patient>
-        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.1", value: A-427193}]
+        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.1", value: A-427193, assigner: {display: Hospital A}}]
         name: [{family: Okafor, given: [Nora]}]
         gender: female
         birthDate: "1972-08-19"

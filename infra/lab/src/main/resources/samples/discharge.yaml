@@ -39,7 +39,7 @@ steps:
     resources:
       - resourceType: Patient
         id: <patient>
-        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.2", value: B-551902}]
+        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.2", value: B-551902, assigner: {display: Hospital B}}]
         name: [{family: Lindqvist, given: [Walter]}]
         gender: male
         birthDate: "1948-07-02"

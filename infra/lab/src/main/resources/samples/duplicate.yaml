@@ -9,7 +9,7 @@ steps:
       - &person
         resourceType: Patient
         id: <patient>
-        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.3", value: C-90311}]
+        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.3", value: C-90311, assigner: {display: Clinic}}]
         name: [{family: Whitfield, given: [Jonathan]}]
         gender: male
         birthDate: "1979-05-08"
@@ -27,7 +27,7 @@ steps:
     resources:
       - <<: *person
         id: <second-patient>
-        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.2", value: B-560447}]
+        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.2", value: B-560447, assigner: {display: Hospital B}}]
         name: [{family: Whitfield, given: [Jon]}]
       - resourceType: Encounter
         id: <emergency-visit>

@@ -9,7 +9,7 @@ steps:
     resources:
       - resourceType: Patient
         id: <patient>
-        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.3", value: C-87452}]
+        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.3", value: C-87452, assigner: {display: Clinic}}]
         name: [{family: Brandvold, given: [Sofia]}]
         gender: female
         birthDate: "1996-09-30"

@@ -8,7 +8,7 @@ steps:
     resources:
       - resourceType: Patient
         id: <patient>
-        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.1", value: A-204817}]
+        identifier: [{type: {text: Medical record number}, system: "urn:oid:2.999.50.1", value: A-204817, assigner: {display: Hospital A}}]
         name: [{family: Castellano, given: [Miriam]}]
         gender: female
         birthDate: "1961-03-14"
