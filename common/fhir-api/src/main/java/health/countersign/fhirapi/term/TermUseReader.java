@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.reading.CodedTerm;
 import health.countersign.fhir.reading.FhirJson;
+import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.member.access.ResourceAccessPolicy;
@@ -75,7 +76,7 @@ final class TermUseReader {
 
     /** A label can exist without a restricted change, if it was written before the consortium enforced labels. */
     private static boolean isUsable(JsonNode resource) {
-        return ConfidentialityCodes.ofResource(resource).isEmpty() && !CodedTerm.isEnteredInError(resource);
+        return ConfidentialityCodes.ofResource(resource).isEmpty() && !ResourceReader.isEnteredInError(resource);
     }
 
     /** Each card gets its own policy, because a policy that is asked about many cards loads all locks. */

@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  * @param system the R4 name of the code system
  */
 public record CodedTerm(String system, String code, String display) {
-    private static final String IN_ERROR = "entered-in-error";
     private static final int MAX_CODINGS = 10;
     private static final Pattern CODE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,19}");
     private static final Pattern DISPLAY = Pattern.compile("\\P{C}{1,200}");
@@ -31,11 +30,5 @@ public record CodedTerm(String system, String code, String display) {
                         && !term.display.equals(term.code))
                 .distinct()
                 .toList();
-    }
-
-    /** Returns whether a resource is marked as entered in error, so that its terms are not in use. */
-    public static boolean isEnteredInError(JsonNode resource) {
-        return text(resource, "status").equals(IN_ERROR)
-                || StatusReader.verificationStatus(resource).equals(IN_ERROR);
     }
 }
