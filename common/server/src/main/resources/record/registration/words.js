@@ -12,7 +12,7 @@ const en = {
   correctOf: (/** @type {string} */ name, /** @type {string} */ author) => `Correct details: ${name} (${author})`,
   sharedWith: phrase('The new record will be shared by ', '.'),
   sharingHint: 'Each organization reads only the sections that its role allows.',
-  checkScope: phrase('The duplicate check covers the records that are shared with ', ', whoever created them.'),
+  checkScope: phrase('The duplicate check covers the records that are shared with ', ', including those that other organizations created.'),
   fields: {
     family: 'Family name', given: 'Given names', otherName: 'Name in another script, or another name', birthOrder: 'Birth order (twins)',
     phone: 'Phone', email: 'Email', line1: 'Street and number', line2: 'Address line 2', postalCode: 'Postal code', city: 'City', state: 'State', country: 'Country',

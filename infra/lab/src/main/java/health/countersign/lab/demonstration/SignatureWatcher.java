@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 final class SignatureWatcher {
     private static final long POLL_MILLIS = 20;
 
-    /** How long to wait for the remaining organizations after the change has been decided without them. */
+    /** The time to wait for the remaining responses after the change is decided. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
     private final DemonstrationContext context;

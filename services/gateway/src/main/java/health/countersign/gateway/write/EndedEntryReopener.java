@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 
 /** Makes an ended allergy or diagnosis current again when a source reports something new about it. */
 public final class EndedEntryReopener {
+    /** Stored entries have this text, and {@link #isDisputed} recognizes them by it, so it must not be reworded. */
     private static final String REASON = "It had been ended or corrected, but a source has since reported otherwise.";
+
     private static final String ONSET = "onsetDateTime";
     private static final String REACTION = "reaction";
     private static final String CRITICALITY = "criticality";
