@@ -114,7 +114,7 @@
     <flyway.version>11.20.0</flyway.version>
     <google-http-client.version>1.47.1</google-http-client.version>
     <gson.version>2.15.0</gson.version>
-    <guava.version>33.5.0-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <hapi-fhir.version>9.0.0</hapi-fhir.version>
     <!-- The latest version of this HAPI module on Maven Central. -->
     <hapi-cds-hooks.version>8.12.0</hapi-cds-hooks.version>
@@ -133,6 +133,7 @@
     <kubernetes-client.version>24.0.0</kubernetes-client.version>
     <log4j.version>2.26.1</log4j.version>
     <logback.version>1.6.6</logback.version>
+    <lz4-java.version>1.17.1</lz4-java.version>
     <micrometer.version>1.17.2</micrometer.version>
     <mongo-java-server.version>1.47.0</mongo-java-server.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -155,10 +156,8 @@
     <swagger-ui.version>5.35.1</swagger-ui.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <uplot.version>1.6.30</uplot.version>
-    <vertx.version>5.0.12</vertx.version>
-    <vertx-edges.version>5.0.10</vertx-edges.version>
-    <zstd-jni.version>1.5.6-10</zstd-jni.version>
-    <vertx-kafka-client.version>5.0.8</vertx-kafka-client.version>
+    <vertx.version>5.2.3</vertx.version>
+    <zstd-jni.version>1.6.0-3</zstd-jni.version>
     <zxing.version>3.5.3</zxing.version>
   </properties>
 
@@ -573,22 +572,6 @@
           <artifactId>HdrHistogram</artifactId>
           <version>${hdrhistogram.version}</version>
         </dependency>
-        <!-- Vert.x modules that are not published at every patch level -->
-        <dependency>
-          <groupId>io.vertx</groupId>
-          <artifactId>vertx-kafka-client</artifactId>
-          <version>${vertx-kafka-client.version}</version>
-        </dependency>
-        <dependency>
-          <groupId>io.vertx</groupId>
-          <artifactId>vertx-auth-common</artifactId>
-          <version>${vertx-edges.version}</version>
-        </dependency>
-        <dependency>
-          <groupId>io.vertx</groupId>
-          <artifactId>vertx-json-schema</artifactId>
-          <version>${vertx-edges.version}</version>
-        </dependency>
         <dependency>
           <groupId>org.webjars</groupId>
           <artifactId>swagger-ui</artifactId>
@@ -821,6 +804,12 @@
               <artifactId>*</artifactId>
             </exclusion>
           </exclusions>
+        </dependency>
+        <!-- Newer than the version that kafka-clients selects. It decompresses records from other organizations. -->
+        <dependency>
+          <groupId>at.yawk.lz4</groupId>
+          <artifactId>lz4-java</artifactId>
+          <version>${lz4-java.version}</version>
         </dependency>
         <!-- read models -->
         <dependency>
