@@ -71,6 +71,11 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "Only {{ $value | humanizePercentage }} of the disk of {{ $labels.instance }} is free"}
+      - alert: CountersignDataMissing
+        expr: countersign_missing_items > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} lacks {{ $value }} committed changes or attachment files"}
       - alert: CountersignRecordOfReadsBegan
         expr: time() - countersign_reads_begun_seconds < 86400
         labels: {severity: warning}

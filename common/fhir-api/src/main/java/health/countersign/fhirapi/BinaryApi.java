@@ -132,8 +132,7 @@ record BinaryApi(
                 .compose(binary -> files.has(binary.attachment().file())
                         .compose(stored -> stored
                                 ? send(context, binary)
-                                : Future.failedFuture(
-                                        AttachmentFileService.notYetAvailable().exception())))
+                                : files.failMissing(binary.attachment().file())))
                 .onFailure(context::fail);
     }
 

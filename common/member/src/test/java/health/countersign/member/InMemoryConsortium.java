@@ -191,6 +191,7 @@ public final class InMemoryConsortium implements AutoCloseable {
     private final LocalConsortiumCreator founding;
     private final FoundingResult foundingResult;
     private final Map<String, MemberNode> nodes = new HashMap<>();
+    private final StaleProposalExpiryPolicy retention = new StaleProposalExpiryPolicy(Duration.ZERO);
     private long seq;
 
     /** Creates a consortium whose members store their read models in files under this directory. */
@@ -211,20 +212,33 @@ public final class InMemoryConsortium implements AutoCloseable {
     }
 
     private MemberNode build(OrganizationId id) throws Exception {
+        return build(id, stores.apply(id));
+    }
+
+    private MemberNode build(OrganizationId id, ReadModelDatabaseSettings store) throws Exception {
         LocalMember self = new LocalMember(id, founding.keys(id).ring(), foundingResult.consortium(), ED25519);
         ParsedEntryCache resources = new ParsedEntryCache();
         MemberNode node = new MemberNode(
                 self,
-                Database.open(stores.apply(id)),
+                Database.open(store),
                 signer(self, resources, PrivacyMode.STRICT),
-                new Reviewer(
-                        self,
-                        rules(),
-                        resources,
-                        new StaleProposalExpiryPolicy(Duration.ZERO),
-                        InstantSource.fixed(NOW)));
+                new Reviewer(self, rules(), resources, retention, InstantSource.fixed(NOW)));
         nodes.put(id.value(), node);
         return node;
+    }
+
+    /** Replaces an organization's database with one that has only the ledger's data about the given changes. */
+    public void loseDatabase(String organization, List<ProposalSubmitted> committed) throws Exception {
+        MemberNode before = member(organization);
+        before.database().close();
+        MemberNode node = build(before.self().id(), stores.apply(new OrganizationId("rebuilt")));
+        before.self().epoch().amendments().forEach(amendment -> enter(node, amendment));
+        committed.forEach(change -> commit(change, Set.of(organization)));
+    }
+
+    /** Records that all organizations have just read a card's lane from the ledger. */
+    public void recordLedgerRead(CardId card) {
+        retention.recordLedgerRead(member("hospital-a").self().lane(card), NOW);
     }
 
     /** Switches an organization from the default, strict privacy mode to the legacy mode. */

@@ -29,6 +29,7 @@ import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.MissingDataRepository;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
@@ -220,6 +221,7 @@ record AmendmentApi(
         ObjectNode body = new ConsortiumStatusRenderer(self, proposals, session, self.epoch()).at(clock.instant());
         ArrayNode pending = body.putArray("pending");
         amendments.tracker().candidatesAfter(self.epoch()).forEach(status -> pending.add(toJson(status)));
+        body.set("missing", MissingDataApi.render(new MissingDataRepository(session, clock.instant()).total()));
         return body.set("certificates", installation.certificates().expiries());
     }
 }

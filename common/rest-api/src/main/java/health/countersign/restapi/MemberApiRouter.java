@@ -103,6 +103,7 @@ public record MemberApiRouter(
         new OwnCopyErasureApi(self, store, clock, auditor).mount(router);
         new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor).mount(router);
         new FailedChangesApi(self, store, reports, auditor).mount(router);
+        new MissingDataApi(self, store, auditor).mount(router);
         new GatewayMessagesApi(self, gateway).mount(router);
         new PeerAttachmentDownloadApi(self, store, context.files()).mount(router);
     }

@@ -1,5 +1,8 @@
 package health.countersign.restapi;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
 import health.countersign.member.api.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
@@ -17,13 +20,29 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * The endpoint from which other organizations download the encrypted file of an attachment. They find the file's name
- * and decryption key in the card entry that references it.
+ * The endpoints from which other organizations download encrypted attachment files. A reader finds a file's name and
+ * key in the entry that references it. An escrow holder cannot read the entry, so it requests the names.
  */
 record PeerAttachmentDownloadApi(LocalMember self, StoreExecutor store, AttachmentFileService files) {
 
     void mount(Router router) {
         router.get("/v1/attachments/:file").handler(this::download);
+        router.get("/v1/proposals/:change/escrow-files").handler(this::listEscrowFiles);
+    }
+
+    private void listEscrowFiles(RoutingContext context) {
+        Caller caller = BearerAuthHandler.caller(context, ApiScopes.ATTACHMENTS);
+        ChangeId change = RequestParameterParser.pathParameter(context, "change", ChangeId::new);
+        store.read(session -> new PeerAttachmentAccessPolicy(self, session)
+                        .escrowFiles(caller.organization(), change, caller.requestTime()))
+                .compose(found -> {
+                    ObjectNode body = JsonNodeFactory.instance.objectNode();
+                    found.orElseThrow(Problems::notFound).stream()
+                            .map(Digest::hex)
+                            .forEach(body.putArray("files")::add);
+                    return ReadApi.json(body).send(context);
+                })
+                .onFailure(context::fail);
     }
 
     private void download(RoutingContext context) {

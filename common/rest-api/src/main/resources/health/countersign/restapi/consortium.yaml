@@ -166,6 +166,43 @@ MemberStatus:
         The time of the first proposal that the member was asked to approve after `lastHeard`. The field is present only
         if that proposal is at least 30 seconds old.
       type: integer
+EscrowFiles:
+  description: The encrypted files of a change.
+  type: object
+  required: [files]
+  properties:
+    files:
+      description: The SHA-256 hash of each encrypted file.
+      type: array
+      items: {type: string, pattern: '^[0-9a-f]{64}$'}
+
+MissingData:
+  description: A page of the cards that lack committed data.
+  type: object
+  required: [cards]
+  properties:
+    cards:
+      description: The cards, in the order of their ids.
+      type: array
+      items:
+        type: object
+        required: [card, missing]
+        properties:
+          card: {$ref: "#/components/schemas/CardId"}
+          missing: {$ref: "#/components/schemas/MissingCounts"}
+    next: {type: string, description: The value of `after` for the next page. It is absent on the last page.}
+
+MissingCounts:
+  description: The committed data that this organization may read, but that this service does not have.
+  type: object
+  required: [changes, files, lostFiles, overdue, acknowledged]
+  properties:
+    changes: {type: integer, description: The number of changes whose content or key is missing or damaged.}
+    files: {type: integer, description: The number of attachment files that the service has failed to fetch.}
+    lostFiles: {type: integer, description: The number of those files that no other organization provides.}
+    overdue: {type: integer, description: The number of unacknowledged items that are missing for about a minute.}
+    acknowledged: {type: integer, description: The number of items whose loss an operator has accepted.}
+
 ConsortiumStatus:
   description: The status of the consortium. All times are in milliseconds since 1970-01-01 UTC.
   type: object
@@ -195,6 +232,7 @@ ConsortiumStatus:
           awaiting: {$ref: "#/components/schemas/Organizations"}
           changes: {type: integer, description: The number of changes in the group.}
           since: {type: integer, description: The time at which the oldest change in the group was proposed.}
+    missing: {$ref: "#/components/schemas/MissingCounts"}
     certificates:
       description: The certificates that are configured in this service's settings.
       type: array

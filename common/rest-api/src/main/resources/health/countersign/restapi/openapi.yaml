@@ -1512,7 +1512,8 @@ paths:
       summary: Fetch the encrypted file of an attachment
       description: |
         Returns the encrypted file of an attachment to another organization's service. That organization must be allowed
-        to read the section of an entry that refers to the file. Users and client applications read attachments at
+        to read an entry that refers to the file, must hold that entry in escrow, or must be the author for whom this
+        service holds the file in escrow. Users and client applications read attachments at
         `/fhir/Binary/{file}` instead.
       security: [{token: ["attachments:read"]}]
       parameters:
@@ -1526,6 +1527,67 @@ paths:
         "200":
           description: The encrypted file.
           content: {application/octet-stream: {}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/proposals/{change}/escrow-files:
+    parameters: [$ref: "#/components/parameters/Change"]
+    get:
+      operationId: listEscrowFiles
+      tags: [Proposals]
+      summary: List the files that another organization must hold in escrow
+      description: |
+        Returns the names of a change's encrypted files to a party that cannot read the change, and stores a copy for
+        its author. Only the author's service responds, and any other caller gets 404.
+      security: [{token: ["attachments:read"]}]
+      responses:
+        "200":
+          description: The files, which the caller downloads from `/v1/attachments/{file}`.
+          content: {application/json: {schema: {$ref: "#/components/schemas/EscrowFiles"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/missing-data:
+    get:
+      operationId: listMissingData
+      tags: [Cards]
+      summary: List the cards that lack committed data
+      description: |
+        Returns the cards with committed changes or attachment files that your organization may read, but that this
+        service does not have. The response contains no patient data, and is not recorded in the audit log.
+      security: [{token: ["cards:read"]}]
+      parameters:
+        - name: after
+          in: query
+          description: The value of `next` from the previous page.
+          schema: {type: string, pattern: '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'}
+        - $ref: "#/components/parameters/Limit"
+      responses:
+        "200":
+          description: A page of cards.
+          content: {application/json: {schema: {$ref: "#/components/schemas/MissingData"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/missing-data/{card}/acknowledgment:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: acknowledgeMissingData
+      tags: [Cards]
+      summary: Accept the loss of the data that a card lacks
+      description: |
+        The data that the card lacks now no longer counts as overdue, and its files count as lost. Clients still see
+        that the card is incomplete, and the service still tries to recover the data. The request is recorded in the
+        card's audit log. The response is 404 if the card lacks nothing.
+      security: [{token: ["cards:write"]}]
+      responses:
+        "204": {description: The loss is acknowledged.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}

@@ -16,6 +16,7 @@ import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.attachment.AttachmentDownloader;
 import health.countersign.member.attachment.AttachmentFileService;
+import health.countersign.member.attachment.FileStoreScanner;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.RemoteAuditLogClient;
 import health.countersign.member.card.LateReaderMigration;
@@ -30,6 +31,7 @@ import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.erasure.ErasureCompletionHandler;
 import health.countersign.member.erasure.RestoreCompletion;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.keyrecovery.MissingDataMonitor;
 import health.countersign.member.keyrecovery.MissingDataRecoveryService;
 import health.countersign.member.readmodel.EpochListener;
 import health.countersign.member.readmodel.LedgerFollowerService;
@@ -125,6 +127,8 @@ public final class MemberServiceRuntime {
             GatewayLocation gateway,
             Supplier<Future<List<String>>> outages) {}
 
+    private static final int MAX_FILE_LIST_BYTES = 4_000_000;
+
     private final Vertx vertx;
     private final LocalMember self;
     private final Dependencies dependencies;
@@ -153,6 +157,7 @@ public final class MemberServiceRuntime {
     private final MemberUrlAndTokenKeyRegistry endpoints;
     private final AttachmentFileService files;
     private final AttachmentDownloader attachments;
+    private final MissingDataMonitor missingData;
     private EventConsumer consumer;
 
     public MemberServiceRuntime(
@@ -189,8 +194,8 @@ public final class MemberServiceRuntime {
         this.cardLinker = new DuplicateCardLinkingTask(self, store, submitter, dependencies.clock());
         this.retransmitter = new Retransmitter(vertx, self, store, log);
         this.endpoints = new MemberUrlAndTokenKeyRegistry(self.id(), self::epoch);
-        this.attachments =
-                new AttachmentDownloader(self, memberContext, files, attachmentClient(), reviewer, submitter);
+        this.attachments = new AttachmentDownloader(self, memberContext, files, fileClient(), reviewer, submitter);
+        this.missingData = new MissingDataMonitor(store, dependencies.clock());
         this.citations = ClaimCitationCollector.of(vertx, self, store, outbound(), ApiScopes.CITE);
         SharedApiDependencies apiContext = apiContext(rules);
         this.api = restApi(apiContext);
@@ -202,8 +207,10 @@ public final class MemberServiceRuntime {
         return new ProposalSigner(self, resources, labels, dependencies.clock(), dependencies.log()::brokerTime);
     }
 
-    private Optional<CrossOrganizationHttpClient> attachmentClient() {
-        return outbound().map(context -> new CrossOrganizationHttpClient(vertx, context, ApiScopes.ATTACHMENTS, 0));
+    private Optional<CrossOrganizationHttpClient> fileClient() {
+        return outbound()
+                .map(context ->
+                        new CrossOrganizationHttpClient(vertx, context, ApiScopes.ATTACHMENTS, MAX_FILE_LIST_BYTES));
     }
 
     private SharedApiDependencies apiContext(RuleSet rules) {
@@ -282,6 +289,8 @@ public final class MemberServiceRuntime {
                     new SignedTransactionBackfill(self.consortium().lanes(), store, dependencies.ledger())
                             .start(periodicTasks);
                     attachments.start();
+                    new FileStoreScanner(store, files, dependencies.clock()).start(periodicTasks);
+                    missingData.start(periodicTasks, caughtUp);
                     submitter.start(periodicTasks);
                     retransmitter.start(started::lanes);
                 })
@@ -344,6 +353,10 @@ public final class MemberServiceRuntime {
     /** Returns the tracker that reports whether the local database has caught up enough to serve requests. */
     public ReadModelReadiness readiness() {
         return readiness;
+    }
+
+    MissingDataMonitor missingData() {
+        return missingData;
     }
 
     /** Ends all waiting long-poll requests in preparation for shutdown. */

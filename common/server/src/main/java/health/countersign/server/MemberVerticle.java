@@ -9,6 +9,7 @@ import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.NativeCryptoProviderLoader;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.keyrecovery.MissingDataMonitor;
 import health.countersign.member.readmodel.ReadModelReadiness;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
@@ -27,6 +28,7 @@ import health.countersign.restapi.InstallationReporters;
 import health.countersign.rules.RuleSet;
 import health.countersign.store.Database;
 import health.countersign.store.InitialSyncTracker;
+import io.micrometer.core.instrument.Gauge;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
@@ -203,7 +205,15 @@ public final class MemberVerticle extends VerticleBase {
                                         problem.map(Future::<Void>failedFuture).orElseGet(Future::succeededFuture)));
 
         member = new MemberServiceRuntime(vertx, self, rules, dependencies(), tracer);
+        report(member.missingData());
         return member;
+    }
+
+    private void report(MissingDataMonitor missingData) {
+        platform.health().addInformational("data", missingData::check);
+        Gauge.builder("countersign.missing.items", missingData::overdue)
+                .description("committed changes and attachment files that are overdue, and not acknowledged as lost")
+                .register(platform.metrics());
     }
 
     private MemberServiceRuntime.Dependencies dependencies() {

@@ -48,6 +48,7 @@ class QueryPlanIT extends MemberApiTestBase {
             "check_tasks",
             "stale_receivable_cards",
             "export_jobs",
+            "escrow_downloads",
             // Rows for erasures and invalid transactions, which are rare.
             "erasures",
             "erased_sections",
@@ -56,6 +57,8 @@ class QueryPlanIT extends MemberApiTestBase {
             // The results of subqueries, whose own steps are checked.
             "pairs",
             "revised",
+            "gaps",
+            "stored",
             "counted");
 
     /** The wide steps that are harmless. Add one only if it stops early or does not run repeatedly. */
@@ -71,6 +74,10 @@ class QueryPlanIT extends MemberApiTestBase {
             new BoundedStep("ORDER BY m.change_id LIMIT ?", "(change_id>?)"),
             new BoundedStep(" LIMIT ?", "(type=? AND (changed,ord,place)"),
             new BoundedStep("AND seq >= ? AND seq < ? ORDER BY seq", "(lane=? AND seq>? AND seq<?)"),
+            new BoundedStep("ORDER BY file LIMIT ?) AS stored", "(file>?)"),
+            // The count of missing data reads a table that is empty unless a recovery is in progress or has failed.
+            new BoundedStep("AS gaps", "SCAN missing_contents"),
+            new BoundedStep("SET noticed = ?", "SCAN missing_contents"),
             // Only the rows that match a search, or that have become due.
             new BoundedStep(" LIMIT ", "(key>? AND key<?)"),
             new BoundedStep("LIMIT 1 OFFSET ?", "(type=? AND changed>? AND changed<?)"),

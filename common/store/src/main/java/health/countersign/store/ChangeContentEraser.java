@@ -51,6 +51,9 @@ public record ChangeContentEraser(SqlSession session) {
      */
     private static final Map<String, String> STATEMENTS = new TreeMap<>(Map.ofEntries(
             Map.entry("attachments", "DELETE FROM attachments WHERE ord IN " + MARKED),
+            Map.entry("escrow_changes", "DELETE FROM escrow_changes WHERE ord IN " + MARKED),
+            Map.entry("escrow_downloads", "DELETE FROM escrow_downloads WHERE ord IN " + MARKED),
+            Map.entry("escrow_files", "DELETE FROM escrow_files WHERE ord IN " + MARKED),
             Map.entry("entries", "DELETE FROM entries WHERE ord IN " + MARKED),
             Map.entry("current_entries", "DELETE FROM current_entries WHERE ord IN " + MARKED),
             Map.entry("resources", "DELETE FROM resources WHERE ord IN " + MARKED),
@@ -73,12 +76,13 @@ public record ChangeContentEraser(SqlSession session) {
                     "idempotency", "DELETE FROM idempotency WHERE key LIKE 'fhir %' AND change_id IN " + MARKED_IDS)));
 
     /**
-     * The SQL statement that schedules the attachment files of erased changes for deletion. Files that await deletion
-     * are tracked in the {@code loose_files} table. The statement also removes the files' encryption keys from that
+     * The SQL statements that schedule the attachment files of erased changes for deletion. Files that await deletion
+     * are tracked in the {@code loose_files} table. The statements also remove the files' encryption keys from that
      * table.
      */
-    private static final String DELETE_FILES =
-            FileDeletionCandidateTable.expireNowSql(" FROM attachments WHERE ord IN " + MARKED);
+    private static final List<String> DELETE_FILES = Stream.of("attachments", "escrow_files")
+            .map(table -> FileDeletionCandidateTable.expireNowSql(" FROM " + table + " WHERE ord IN " + MARKED))
+            .toList();
 
     /**
      * The SQL statements that erase the data stored per section. The key is a table name, and the value is the
@@ -193,7 +197,7 @@ public record ChangeContentEraser(SqlSession session) {
     private void deleteContent(CardId card, Set<Section> sections, List<StoredProposal> covered) {
         new StaleReceivableTable(session).mark(card);
         covered.forEach(this::markErased);
-        session.update(DELETE_FILES, card.value());
+        DELETE_FILES.forEach(statement -> session.update(statement, card.value()));
         STATEMENTS.values().forEach(statement -> session.update(statement, card.value()));
         for (Section section : sections) {
             SECTION_STATEMENTS.values().forEach(statement -> session.update(statement, card.value(), section.wire()));

@@ -1,6 +1,8 @@
 package health.countersign.member.api;
 
+import health.countersign.domain.Digest;
 import health.countersign.member.attachment.AttachmentFileService;
+import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.store.content.AttachmentReference;
 import health.countersign.store.content.AttachmentReference.AttachmentField;
@@ -9,6 +11,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Streams a JSON response with its attachments inline. The content of each attachment file is put back into the {@code
@@ -20,6 +23,7 @@ import java.util.List;
 public record AttachmentInliningResponseWriter(AttachmentFileService files, boolean keepsReferences) {
     private static final String MISSING =
             "199 - \"Attachment data is missing because this service has not fetched the file yet\"";
+    private static final String LOST = "199 - \"Attachment data is missing because the file is lost\"";
 
     /**
      * Sends the response, and puts the data of its attachment files back inline. Adds a {@code Warning} header if some
@@ -31,10 +35,17 @@ public record AttachmentInliningResponseWriter(AttachmentFileService files, bool
      */
     public Future<Void> send(
             RoutingContext context, ApiResponse response, List<AttachmentField> all, List<AttachmentField> replaced) {
-        boolean complete = inlineCount(all) == inlineCount(replaced);
-        StreamedResponse output =
-                new StreamedResponse(context, complete ? response : response.with("warning", MISSING));
-        return output.end(write(output, response.body(), replaced));
+        Set<AttachmentField> inlined = Set.copyOf(replaced);
+        List<Digest> missing = all.stream()
+                .filter(field -> field.inline() && !inlined.contains(field))
+                .map(field -> field.attachment().file())
+                .toList();
+        return SequentialFutures.map(missing, files::isLost).compose(lost -> {
+            String warning = lost.contains(false) ? MISSING : LOST;
+            StreamedResponse output =
+                    new StreamedResponse(context, missing.isEmpty() ? response : response.with("warning", warning));
+            return output.end(write(output, response.body(), replaced));
+        });
     }
 
     /**
@@ -65,10 +76,6 @@ public record AttachmentInliningResponseWriter(AttachmentFileService files, bool
             return reference.end() + 1;
         }
         return keepsReferences ? reference.begin() : reference.end();
-    }
-
-    private static long inlineCount(List<AttachmentField> references) {
-        return references.stream().filter(AttachmentField::inline).count();
     }
 
     private Future<Void> writeData(StreamedResponse output, AttachmentReference attachment) {

@@ -13,6 +13,7 @@ import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
+import health.countersign.platform.client.HttpStatusException;
 import health.countersign.store.check.CheckCardEntries;
 import health.countersign.store.check.CheckTaskQueue;
 import health.countersign.store.content.AttachmentReference;
@@ -22,20 +23,24 @@ import health.countersign.store.entry.AttachmentTable.Row;
 import health.countersign.store.entry.AttachmentTable.State;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.entry.EscrowTable;
 import health.countersign.store.entry.FileDeletionCandidateTable;
+import health.countersign.store.entry.MissingDataRepository;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChangeTable;
-import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +54,11 @@ public final class AttachmentDownloader {
     private static final long REVIEWER_POLL_MILLIS = 500;
     private static final long SWEEP_MILLIS = 3_600_000;
     private static final int MAX_CONCURRENT = 4;
-    private static final int SOURCES_PER_ATTEMPT = 5;
+    private static final int MAX_ERRORS_PER_ATTEMPT = 5;
+
+    /** The number of attempts, about a day's worth, after which a file whose sources are unreachable is lost. */
+    private static final int UNREACHABLE_TRIES = 180;
+
     private static final Backoff RETRY_SECONDS = Backoff.doubling(1, 512);
 
     /**
@@ -64,9 +73,10 @@ public final class AttachmentDownloader {
     private final MemberServiceDependencies context;
     private final StoreExecutor work;
     private final Reviewer reviewer;
-    private final Submitter submitter;
+    private final ReviewResumer reviews;
     private final AttachmentFileService files;
-    private final Optional<CrossOrganizationHttpClient> client;
+    private final PeerFileClient peers;
+    private final EscrowFileDownloader escrow;
     private final Set<Digest> inProgress = new HashSet<>();
     private final List<Long> timers = new ArrayList<>();
 
@@ -85,16 +95,20 @@ public final class AttachmentDownloader {
         this.self = self;
         this.context = context;
         this.files = files;
-        this.client = client;
+        this.peers = new PeerFileClient(client, files);
         this.work = context.store();
         this.reviewer = reviewer;
-        this.submitter = submitter;
+        this.reviews = new ReviewResumer(work, reviewer, submitter);
+        this.escrow = new EscrowFileDownloader(context, files, peers, reviews);
+        if (client.isPresent() && files.hasStorage()) {
+            reviewer.escrow().enableDownloads();
+        }
     }
 
     public void start() {
         work.updateDeferred(session -> new AttachmentTable(session).recheckUnreadable())
                 .onFailure(AttachmentDownloader::logFailure);
-        timers.add(context.vertx().setPeriodic(POLL_MILLIS, tick -> fetchDue()));
+        timers.add(context.vertx().setPeriodic(POLL_MILLIS, tick -> fetchAllDue()));
         timers.add(context.vertx().setPeriodic(REVIEWER_POLL_MILLIS, tick -> fetchForReviewer()));
         timers.add(context.vertx().setPeriodic(POLL_MILLIS, SWEEP_MILLIS, tick -> sweep()));
     }
@@ -102,6 +116,7 @@ public final class AttachmentDownloader {
     public void stop() {
         timers.forEach(context.vertx()::cancelTimer);
         timers.clear();
+        escrow.stop();
     }
 
     /**
@@ -112,14 +127,19 @@ public final class AttachmentDownloader {
         if (reviewer.pollFilesNeeded()) {
             // Wait until the earlier database write that marked the files for download has completed. Writes run in
             // order, so it is enough to submit an empty write and wait for that one.
-            work.write(session -> null).onComplete(v -> fetchDue(), AttachmentDownloader::logFailure);
+            work.write(session -> null).onComplete(v -> fetchAllDue(), AttachmentDownloader::logFailure);
+        }
+    }
+
+    private void fetchAllDue() {
+        if (self.epoch().allows(ProtocolFeature.ATTACHMENTS)) {
+            fetchDue();
+            escrow.fetchDue();
         }
     }
 
     private void fetchDue() {
-        if (timers.isEmpty()
-                || inProgress.size() == MAX_CONCURRENT
-                || !self.epoch().allows(ProtocolFeature.ATTACHMENTS)) {
+        if (timers.isEmpty() || inProgress.size() == MAX_CONCURRENT) {
             return;
         }
         work.read(session -> new AttachmentTable(session)
@@ -136,7 +156,9 @@ public final class AttachmentDownloader {
                     .compose(state -> state == State.HELD && row.card().isCheck()
                             ? verifyCheck(row)
                             : Future.succeededFuture(state))
-                    .compose(state -> complete(row, state), failure -> postpone(row, failure))
+                    .compose(
+                            state -> complete(row, state),
+                            failure -> postpone(row, String.valueOf(failure.getMessage()), UNREACHABLE_TRIES))
                     .onComplete(either -> inProgress.remove(file))
                     .onComplete(v -> fetchDue(), AttachmentDownloader::logFailure);
         }
@@ -153,37 +175,50 @@ public final class AttachmentDownloader {
                 }));
     }
 
+    /** Fetches a file from the first source that has it. Returns {@code WANTED} if every source responds 404. */
     private Future<State> fetch(Row row) {
+        List<String> errors = new ArrayList<>();
         return work.read(session -> sources(session, row))
-                .compose(sources -> {
-                    Future<Void> fetched = Future.failedFuture(
-                            "cannot fetch the attachment file: none of the organizations that can read"
-                                    + " it has an address in the setting 'auth.outbound.services'");
-                    for (OrganizationId source : sources) {
-                        fetched = fetched.recover(failure -> fetch(row.attachment(), source));
+                .compose(sources -> fetchFromAny(row.attachment(), sources.iterator(), errors))
+                .compose(fetched -> {
+                    if (fetched) {
+                        return checkDownloaded(row);
                     }
-                    return fetched;
-                })
-                .compose(v -> files.check(row.attachment()))
+                    return errors.isEmpty()
+                            ? Future.succeededFuture(State.WANTED)
+                            : Future.failedFuture(String.join("; ", errors));
+                });
+    }
+
+    private Future<Boolean> fetchFromAny(
+            AttachmentReference file, Iterator<OrganizationId> sources, List<String> errors) {
+        if (!sources.hasNext() || errors.size() == MAX_ERRORS_PER_ATTEMPT) {
+            return Future.succeededFuture(false);
+        }
+        OrganizationId source = sources.next();
+        return peers.download(source, file.file(), file.size()).map(true).recover(failure -> {
+            if (!(failure instanceof HttpStatusException response && response.status() == 404)) {
+                errors.add(source + ": " + failure.getMessage());
+            }
+            return fetchFromAny(file, sources, errors);
+        });
+    }
+
+    private Future<State> checkDownloaded(Row row) {
+        return files.check(row.attachment())
                 .compose(state -> state == State.WANTED
                         ? Future.failedFuture(
                                 "the file is missing or corrupt in the attachment storage after the download")
                         : Future.succeededFuture(state));
     }
 
-    private Future<Void> fetch(AttachmentReference attachment, OrganizationId source) {
-        return client.orElseThrow()
-                .download(source, "/v1/attachments/" + attachment.file(), bytes -> files.receive(attachment, bytes))
-                .recover(failure -> Future.failedFuture(source + ": " + failure.getMessage()));
-    }
-
     /**
-     * Returns the organizations to fetch a file from. They are the author and approvers of the change that attached the
-     * file, and the card's other parties. If there are many, each attempt uses a different subset.
+     * Returns the members that may have a file: the author and approvers of its change, and the card's other parties,
+     * which include the escrow holders. If there are many, each attempt starts with other ones.
      */
     private List<OrganizationId> sources(SqlSession session, Row row) {
         Header header =
-                new ProposalTable(session).find(row.change()).orElseThrow().header();
+                new ProposalTable(session).proposal(row.change()).orElseThrow().header();
         Stream<OrganizationId> approvers = new CommittedChangeTable(session)
                 .find(row.change()).stream()
                         .flatMap(committed -> committed.evidence().approvals().stream())
@@ -195,61 +230,54 @@ public final class AttachmentDownloader {
                 .flatMap(some -> some)
                 .distinct()
                 .filter(other -> !other.equals(self.id()) && self.document().reads(other, header.section()))
-                .filter(other ->
-                        client.filter(known -> known.hasEndpoint(other)).isPresent())
-                .toList();
-        return IntStream.range(0, Math.min(SOURCES_PER_ATTEMPT, all.size()))
-                .mapToObj(offset -> all.get((row.tries() * SOURCES_PER_ATTEMPT + offset) % all.size()))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.rotate(all, -row.tries() * MAX_ERRORS_PER_ATTEMPT);
+        all.sort(Comparator.comparing(other -> !peers.hasEndpoint(other)));
+        return all;
+    }
+
+    /** Stores the result of an attempt, and resumes the review of the change if it needs no other file. */
+    private Future<Void> complete(Row row, State state) {
+        if (state == State.WANTED) {
+            // The first responses are not final, because a source may still be fetching the file or the ledger.
+            return postpone(row, "no other organization provides the file", MissingDataRepository.OVERDUE_TRIES);
+        }
+        return reviews.resumeAfter(row.change(), row.card(), session -> {
+            AttachmentTable attachments = new AttachmentTable(session);
+            if (!attachments.setState(row, state)) {
+                new FileDeletionCandidateTable(session).add(row.attachment().file(), Instant.EPOCH);
+                return false;
+            }
+            if (row.card().isCheck()) {
+                new CheckTaskQueue(session).onFileArrived(row.card());
+            }
+            return attachments.worstState(row.change()) != State.WANTED;
+        });
     }
 
     /**
-     * Stores the result of verifying an attachment file. If this file was the last thing that a change's review needed,
-     * this method also sends the organization's approval or refusal. A failure to send is ignored, because the message
-     * is resent later.
+     * Postpones the next fetch with exponential backoff, from one second up to several minutes.
+     *
+     * @param triesUntilLost the number of attempts after which this kind of failure marks the file as lost
      */
-    private Future<Void> complete(Row row, State state) {
-        return work.write(session -> complete(session, row, state))
-                .compose(response -> response.map(
-                                created -> submitter.send(created, row.card()).otherwiseEmpty())
-                        .orElseGet(Future::succeededFuture));
-    }
-
-    private Optional<ReviewResponse> complete(SqlSession session, Row row, State state) {
-        AttachmentTable attachments = new AttachmentTable(session);
-        if (!attachments.setState(row, state)) {
-            new FileDeletionCandidateTable(session).add(row.attachment().file(), Instant.EPOCH);
-            return Optional.empty();
-        }
-        if (row.card().isCheck()) {
-            new CheckTaskQueue(session).onFileArrived(row.card());
-        }
-        boolean isOpen = new ProposalTable(session)
-                .state(row.change())
-                .filter(Set.of(ProposalState.PENDING, ProposalState.ENDORSED)::contains)
-                .isPresent();
-        return isOpen && attachments.worstState(row.change()) != State.WANTED
-                ? reviewer.currentResponse(session, row.change())
-                : Optional.empty();
-    }
-
-    /** Postpones the next fetch with exponential backoff, from one second up to several minutes. */
-    private Future<Void> postpone(Row row, Throwable failure) {
+    private Future<Void> postpone(Row row, String failure, int triesUntilLost) {
         LOG.atWarn()
                 .addKeyValue("change", row.change())
-                .addKeyValue("failure", CrossOrganizationHttpClient.truncate(String.valueOf(failure.getMessage())))
+                .addKeyValue("failure", CrossOrganizationHttpClient.truncate(failure))
                 .log("failed to fetch an attachment file; retrying later");
-        return work.update(session -> new AttachmentTable(session)
-                .postpone(row, context.clock().instant().plusSeconds(RETRY_SECONDS.delay(row.tries()))));
+        Instant retry = context.clock().instant().plusSeconds(RETRY_SECONDS.delay(row.tries()));
+        return work.update(
+                session -> new AttachmentTable(session).postpone(row, retry, row.tries() + 1 >= triesUntilLost));
     }
 
     private void sweep() {
-        if (self.epoch().allows(ProtocolFeature.ATTACHMENTS)) {
-            work.updateDeferred(session -> new AttachmentTable(session)
-                            .release(context.clock().instant().minus(RETENTION_AFTER_DEADLINE)))
-                    .compose(v -> files.sweep())
-                    .onFailure(AttachmentDownloader::logFailure);
-        }
+        Instant before = context.clock().instant().minus(RETENTION_AFTER_DEADLINE);
+        work.updateDeferred(session -> {
+                    new AttachmentTable(session).release(before);
+                    new EscrowTable(session).release(before);
+                })
+                .compose(v -> files.sweep())
+                .onFailure(AttachmentDownloader::logFailure);
     }
 
     private static void logFailure(Throwable failure) {

@@ -11,6 +11,7 @@ import health.countersign.store.content.AttachmentReference;
 import health.countersign.store.engine.AttachmentLocationSettings;
 import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.AttachmentTable.State;
+import health.countersign.store.entry.EscrowTable;
 import health.countersign.store.entry.FileDeletionCandidateTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -48,6 +49,18 @@ public final class AttachmentFileService {
 
     private static final int THREADS = 4;
     private static final long MAX_MINUTES = 30;
+    private static final Problem NOT_YET_AVAILABLE = Problem.of(
+                    503,
+                    "attachment-missing",
+                    "Attachment not available yet",
+                    "This service does not have an intact copy of the file and is fetching one. Try again.")
+            .asRetryable();
+    private static final Problem LOST = Problem.of(
+            410,
+            "attachment-lost",
+            "Attachment lost",
+            "This service does not have the file, and no other organization provides it. Ask the operator to restore"
+                    + " the file, or ask the entry's author to attach the document again.");
     private static final Logger LOG = LoggerFactory.getLogger(AttachmentFileService.class);
 
     private final StoreExecutor work;
@@ -130,13 +143,13 @@ public final class AttachmentFileService {
 
     /**
      * Stores an encrypted attachment file that another organization sends. The file is stored only if its hash matches
-     * the digest in {@code attachment}.
+     * {@code name}, and its plaintext has at most {@code maxSize} bytes.
      */
-    Future<Void> receive(AttachmentReference attachment, ReadStream<Buffer> encrypted) {
+    Future<Void> receive(Digest name, long maxSize, ReadStream<Buffer> encrypted) {
         IncomingFile file = new IncomingFile(store.orElseThrow());
         return ChunkedStreamReader.read(
-                        encrypted, FileCipher.encryptedLength(attachment.size()), chunk -> run(() -> file.add(chunk)))
-                .compose(v -> run(() -> file.commit(Optional.of(attachment.file()))))
+                        encrypted, FileCipher.encryptedLength(maxSize), chunk -> run(() -> file.add(chunk)))
+                .compose(v -> run(() -> file.commit(Optional.of(name))))
                 .eventually(() -> run(file::close));
     }
 
@@ -210,22 +223,24 @@ public final class AttachmentFileService {
             return storeFailed(failure);
         }
         LOG.atError().addKeyValue("file", file).log("an attachment file is corrupt or missing; fetching it again");
-        return fetchAgain(file)
-                .compose(v -> Future.failedFuture(notYetAvailable().exception()));
+        return fetchAgain(file).compose(v -> failMissing(file));
     }
 
-    /** Returns the HTTP 503 error for a file that this service is still fetching from another organization. */
-    public static Problem notYetAvailable() {
-        return Problem.of(
-                        503,
-                        "attachment-missing",
-                        "Attachment not available yet",
-                        "This service does not have an intact copy of the file and is fetching one. Try again.")
-                .asRetryable();
+    /** Returns whether a file is missing here, and no other organization provides it. */
+    public Future<Boolean> isLost(Digest file) {
+        return work.read(session -> new AttachmentTable(session).isLost(file));
+    }
+
+    /** Fails with the error for a missing file: status 503 while the file can still arrive, and 410 once it is lost. */
+    public <T> Future<T> failMissing(Digest file) {
+        return isLost(file).compose(lost -> Future.failedFuture((lost ? LOST : NOT_YET_AVAILABLE).exception()));
     }
 
     private Future<Void> fetchAgain(Digest file) {
-        return work.update(session -> new AttachmentTable(session).markLost(file));
+        return work.update(session -> {
+            new AttachmentTable(session).downloadAgain(file);
+            new EscrowTable(session).downloadAgain(file);
+        });
     }
 
     /**

@@ -1,6 +1,7 @@
 package health.countersign.member.card;
 
 import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
@@ -11,10 +12,12 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.EscrowTable;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ProposalTable;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,18 +25,54 @@ import java.util.Set;
 public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
 
     /**
-     * Returns whether the organization may fetch the file. The file must be referenced by a change that the
-     * organization may read. The organization must also be a current party of that change's card, or have the patient's
-     * consent. Finally, the patient must not have excluded the organization, and the entry must not be
-     * withheld from it as a late reader.
+     * Returns whether the organization may fetch the file: as a reader of its entry, to store an escrow copy, or to
+     * recover its own file from this organization's escrow copy.
      */
     public boolean mayFetch(OrganizationId organization, Digest file, Instant now) {
-        return new AttachmentTable(session)
+        List<Proposal> changes = new AttachmentTable(session)
                 .changes(file).stream()
-                        .flatMap(change -> new ProposalTable(session).find(change).stream())
-                        .anyMatch(stored -> mayRead(organization, stored.proposal(), now)
-                                && isCurrentReader(organization, stored.header(), now)
-                                && !isWithheld(organization, stored.proposal(), file, now));
+                        .flatMap(change -> new ProposalTable(session).proposal(change).stream())
+                        .toList();
+        return changes.stream()
+                        .anyMatch(change -> mayRead(organization, change, now)
+                                && isCurrentReader(organization, change.header(), now)
+                                && !isWithheld(organization, change, file, now))
+                || mayEscrow(organization, changes, now)
+                || new EscrowTable(session).holdsFileFor(organization, file);
+    }
+
+    /**
+     * Returns the files of which an organization must store escrow copies. Returns empty unless this organization wrote
+     * the change and has its content, and the other organization is one of its escrow holders.
+     */
+    public Optional<List<Digest>> escrowFiles(OrganizationId holder, ChangeId change, Instant now) {
+        return new ProposalTable(session)
+                .proposal(change)
+                .filter(proposal ->
+                        isEscrowHolder(holder, proposal.header()) && new EntryTable(session).contains(change))
+                .map(proposal -> new AttachmentTable(session)
+                        .files(change).stream()
+                                .filter(file -> mayFetch(holder, file, now))
+                                .toList());
+    }
+
+    /**
+     * A file is not escrowed at an organization that could find its key in an unrestricted change. That applies to a
+     * late reader of an entry that was shared before it was labeled.
+     */
+    private boolean mayEscrow(OrganizationId organization, List<Proposal> changes, Instant now) {
+        List<Header> headers = changes.stream().map(Proposal::header).toList();
+        return headers.stream()
+                        .anyMatch(header ->
+                                isEscrowHolder(organization, header) && isCurrentReader(organization, header, now))
+                && headers.stream()
+                        .noneMatch(header ->
+                                header.audience().isEmpty() && self.document().reads(organization, header.section()));
+    }
+
+    private boolean isEscrowHolder(OrganizationId organization, Header header) {
+        return header.author().equals(self.id())
+                && new EscrowPolicy(self).holders(header).contains(organization);
     }
 
     private boolean isWithheld(OrganizationId organization, Proposal change, Digest file, Instant now) {

@@ -3,6 +3,7 @@ package health.countersign.member.keyrecovery;
 import health.countersign.consortium.keys.PrivateWrappingKey;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ContentGiven;
 import health.countersign.domain.Event.KeysGiven;
@@ -228,11 +229,16 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
     }
 
     private Optional<byte[]> unwrap(Wrap wrap, Wrap.Purpose purpose, Header keyChange) {
+        // An escrow copy has the wrap that this organization signed when it wrote the change.
+        Epoch signedIn = self.epoch()
+                .at(wrap.consortium())
+                .filter(epoch -> wrap.wrapper().equals(self.id()))
+                .orElseGet(self::epoch);
         boolean valid = wrap.purpose() == purpose
                 && wrap.reader().equals(self.id())
                 && wrap.card().equals(keyChange.card())
                 && wrap.section() == keyChange.section()
-                && self.document()
+                && signedIn.document()
                         .organization(wrap.wrapper())
                         .filter(wrapper -> PrivateWrappingKey.isSignedBy(wrap, wrapper, self.signatures()))
                         .isPresent();

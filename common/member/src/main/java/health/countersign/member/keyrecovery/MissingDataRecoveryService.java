@@ -1,5 +1,6 @@
 package health.countersign.member.keyrecovery;
 
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.ErasureReceipt;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.KeysAsked;
@@ -19,6 +20,7 @@ import health.countersign.platform.log.Topic;
 import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -50,6 +52,8 @@ public final class MissingDataRecoveryService {
     /** The responses with restricted changes. Every holder sends them, so another's response does not cancel them. */
     private final KeyResponseQueue restrictedResponses;
 
+    private final KeyResponseQueue escrowResponses;
+
     private String group;
     private BooleanSupplier caughtUp;
     private Future<?> polling = Future.succeededFuture();
@@ -75,7 +79,11 @@ public final class MissingDataRecoveryService {
         this.reviewer = reviewer;
         this.keyRequests = new MissingContentRequestScheduler(self);
         this.keyResponses = new KeyResponseQueue(memberContext.vertx(), this::respond);
-        this.restrictedResponses = new KeyResponseQueue(memberContext.vertx(), this::sendRestrictedChanges);
+        this.restrictedResponses = new KeyResponseQueue(
+                memberContext.vertx(),
+                request -> sendChanges(request, provider -> provider.restrictedChanges(request)));
+        this.escrowResponses = new KeyResponseQueue(
+                memberContext.vertx(), request -> sendChanges(request, provider -> provider.escrowCopies(request)));
     }
 
     /**
@@ -95,6 +103,7 @@ public final class MissingDataRecoveryService {
         memberContext.vertx().cancelTimer(timer);
         keyResponses.stop();
         restrictedResponses.stop();
+        escrowResponses.stop();
         return consumer == null ? Future.succeededFuture() : consumer.close();
     }
 
@@ -160,14 +169,7 @@ public final class MissingDataRecoveryService {
     private Future<Void> handle(int lane, DecodedKafkaRecord record) {
         for (Event event : record.events()) {
             if (event instanceof KeysAsked asked) {
-                return memberContext
-                        .store()
-                        .read(session -> provider(session).responderRank(asked.request()))
-                        .onSuccess(turn -> turn.ifPresent(rank -> {
-                            scheduleResponse(asked.request(), rank);
-                            restrictedResponses.add(asked.request());
-                        }))
-                        .mapEmpty();
+                return onRequest(asked.request());
             } else if (event instanceof Event.ErasureConfirmed confirmed) {
                 return receipts.apply(confirmed.receipt());
             } else if (event instanceof KeysGiven given) {
@@ -180,6 +182,24 @@ public final class MissingDataRecoveryService {
                                 self, session, memberContext.clock().instant())
                         .hasMissingData(record.events()))
                 .compose(lacks -> lacks ? importRecord(lane, record) : Future.succeededFuture());
+    }
+
+    private Future<Void> onRequest(KeyRequest request) {
+        return memberContext
+                .store()
+                .read(session -> provider(session).responderRank(request))
+                .onSuccess(turn -> turn.ifPresent(rank -> {
+                    scheduleResponse(request, rank);
+                    restrictedResponses.add(request);
+                }))
+                .compose(turn ->
+                        memberContext.store().read(session -> provider(session).hasEscrowCopies(request)))
+                .onSuccess(held -> {
+                    if (held) {
+                        escrowResponses.add(request);
+                    }
+                })
+                .mapEmpty();
     }
 
     private Future<Void> importRecord(int lane, DecodedKafkaRecord record) {
@@ -218,11 +238,12 @@ public final class MissingDataRecoveryService {
                 self, session, memberContext.clock().instant());
     }
 
-    private Future<?> sendRestrictedChanges(KeyRequest request) {
+    private Future<?> sendChanges(
+            KeyRequest request, Function<MissingKeyAndContentProvider, Map<ChangeId, List<Event>>> changes) {
         KeyRequestRecordKey requestKey = KeyRequestRecordKey.of(request);
         return memberContext
                 .store()
-                .read(session -> provider(session).restrictedChanges(request))
+                .read(session -> changes.apply(provider(session)))
                 .compose(records -> Future.all(records.entrySet().stream()
                         .map(record -> log.append(
                                 Topic.KEYS,

@@ -22,6 +22,7 @@ import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EscrowTable;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
@@ -79,8 +80,11 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
     }
 
     private boolean isEntitled(KeyRequest request, List<OrganizationId> readers) {
-        return (readers.contains(request.reader()) || hasConsent(request))
-                && request.consortium().equals(self.document().version())
+        return (readers.contains(request.reader()) || hasConsent(request)) && isAuthentic(request);
+    }
+
+    private boolean isAuthentic(KeyRequest request) {
+        return request.consortium().equals(self.document().version())
                 && self.document()
                         .organization(request.reader())
                         .filter(reader -> self.signatures()
@@ -160,6 +164,35 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
             }
         }
         return records;
+    }
+
+    boolean hasEscrowCopies(KeyRequest request) {
+        return !escrowed(request).isEmpty();
+    }
+
+    /**
+     * Returns one Kafka record for each requested change that this organization holds in escrow for the requester, up
+     * to a memory limit. Each record has the key that the requester once encrypted for itself, and the content.
+     */
+    Map<ChangeId, List<Event>> escrowCopies(KeyRequest request) {
+        Map<ChangeId, List<Event>> records = new LinkedHashMap<>();
+        int bytes = 0;
+        for (ChangeId change : escrowed(request)) {
+            if (bytes > MAX_BYTES) {
+                break;
+            }
+            EscrowTable.Copy copy = new EscrowTable(session).find(change).orElseThrow();
+            records.put(
+                    change,
+                    List.of(new RestrictedKeyGiven(change, copy.key()), new ContentGiven(change, copy.ciphertext())));
+            bytes += copy.ciphertext().length();
+        }
+        return records;
+    }
+
+    private List<ChangeId> escrowed(KeyRequest request) {
+        List<ChangeId> held = new EscrowTable(session).heldFor(request.reader(), request.contents());
+        return held.isEmpty() || isAuthentic(request) ? held : List.of();
     }
 
     private Optional<Bytes> keyFor(ChangeId change, OrganizationId reader) {

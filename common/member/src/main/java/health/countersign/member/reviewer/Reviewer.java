@@ -24,7 +24,6 @@ import health.countersign.rules.RuleFailedException;
 import health.countersign.rules.RuleSet;
 import health.countersign.store.backup.PendingRestore;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.engine.StoreException;
 import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.erased.ErasedCopyTable;
@@ -42,16 +41,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reviews the proposals that arrive from Kafka. It stores each proposal that has not been tampered with, and approves
  * or refuses it if this organization is one of its reviewers.
  */
 public final class Reviewer {
-    private static final int LOGGED_FRAMES = 10;
-    private static final Logger LOG = LoggerFactory.getLogger(Reviewer.class);
 
     /**
      * The remark code that a reviewer attaches to its approval if it reviewed the change while part of the card's
@@ -65,6 +60,7 @@ public final class Reviewer {
     private final StaleProposalExpiryPolicy retention;
     private final InstantSource clock;
     private final DeferredReviewTracker deferred;
+    private final EscrowRecorder escrow;
     private final AtomicBoolean filesNeeded = new AtomicBoolean();
 
     /**
@@ -84,6 +80,11 @@ public final class Reviewer {
         this.retention = retention;
         this.clock = clock;
         this.deferred = new DeferredReviewTracker(self, clock);
+        this.escrow = new EscrowRecorder(self);
+    }
+
+    public EscrowRecorder escrow() {
+        return escrow;
     }
 
     /**
@@ -190,22 +191,16 @@ public final class Reviewer {
         Optional<Bytes> ciphertext = reader ? Optional.of(submitted.ciphertext()) : Optional.empty();
         boolean getsKeys = reader || (!erased && self.receivesSectionKeys(header));
         List<ReviewFinding> keys = getsKeys ? importer.importKeys(submitted) : List.of();
-        ProposalTable proposals = new ProposalTable(session);
         ContentState content = erased ? ContentState.ERASED : reader ? ContentState.WAITING : ContentState.CLOSED;
         if (new CommittedChangeTable(session).isCommitted(proposal.id())) {
-            proposals.add(proposal, ProposalState.COMMITTED, content, Optional.of(appended), ciphertext);
+            store(session, prepared, ProposalState.COMMITTED, content);
             new CommittedContentApplier(self, session, clock.instant()).materialize(proposal);
-            // The change was committed before this organization could review it. A reviewer that checks only headers
-            // can still approve, because the commit proves that the header is valid. A reviewer that checks content
-            // sends no response, because it would need the card as it was before the change.
-            return !reader && !erased && retention.isRecent(self.lane(header.card()), header)
-                    ? respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()))
-                    : Optional.empty();
+            return respondAfterCommit(session, proposal, content);
         }
         HeaderReview review = new HeaderReview(epochContext(session, header), session);
         List<ReviewFinding> findings = review.review(header, appended, clock.instant());
-        proposals.add(proposal, ProposalState.PENDING, content, Optional.of(appended), ciphertext);
-        if (hasEnded(proposals, proposal) || review.isOvertaken(header, clock.instant())) {
+        store(session, prepared, ProposalState.PENDING, content);
+        if (hasEnded(new ProposalTable(session), proposal) || review.isOvertaken(header, clock.instant())) {
             return Optional.empty();
         }
         if (!findings.isEmpty()) {
@@ -214,6 +209,39 @@ public final class Reviewer {
         return keys.isEmpty()
                 ? readAndReview(session, proposal, ciphertext, prepared.content())
                 : respond(session, proposal, ReviewScope.CONTENT, new ReviewVerdict(keys, List.of()));
+    }
+
+    /**
+     * Responds to a change that was committed before its review. The commit proves that the header is valid. A reviewer
+     * that checks content sends no response, because it would need the card as it was before the change.
+     */
+    private Optional<ReviewResponse> respondAfterCommit(SqlSession session, Proposal proposal, ContentState content) {
+        Header header = proposal.header();
+        return content == ContentState.CLOSED && retention.isRecent(self.lane(header.card()), header)
+                ? respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()))
+                : Optional.empty();
+    }
+
+    /** Resumes a review that was waiting for attachment files. Other approvals may have committed the change. */
+    public Optional<ReviewResponse> resumeAfterDownload(SqlSession session, ChangeId change) {
+        StoredProposal stored = new ProposalTable(session).find(change).orElseThrow();
+        if (stored.state() == ProposalState.PENDING || stored.state() == ProposalState.ENDORSED) {
+            return currentResponse(session, change);
+        }
+        boolean unanswered = new ReviewResponseTable(session).own(change).isEmpty();
+        return unanswered && stored.state() == ProposalState.COMMITTED
+                ? respondAfterCommit(session, stored.proposal(), stored.content())
+                : Optional.empty();
+    }
+
+    private void store(SqlSession session, PreparedProposal prepared, ProposalState state, ContentState content) {
+        ProposalSubmitted submitted = prepared.submitted();
+        Optional<Bytes> readable = Optional.of(submitted.ciphertext()).filter(bytes -> content == ContentState.WAITING);
+        new ProposalTable(session)
+                .add(submitted.proposal(), state, content, Optional.of(prepared.appended()), readable);
+        if (content != ContentState.ERASED) {
+            escrow.record(session, submitted);
+        }
     }
 
     /**
@@ -276,6 +304,10 @@ public final class Reviewer {
      * able to review the content of a restricted change, so every reviewer checks who receives such a change.
      */
     private Optional<ReviewResponse> reviewWithoutContent(SqlSession session, Proposal proposal) {
+        if (escrow.awaitsFiles(session, proposal)) {
+            filesNeeded.set(true);
+            return Optional.empty();
+        }
         if (proposal.header().audience().isEmpty() || isConsented(session, proposal, List.of())) {
             return respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(List.of(), List.of()));
         }
@@ -388,30 +420,10 @@ public final class Reviewer {
                             .review(proposal.header(), opened, clock.instant())
                     : refusal(MandatoryRefusalReason.CONSENT_MISSING);
         } catch (RuleFailedException e) {
-            return refuseAfterFailure(proposal, e.rule(), e.getCause());
+            return ReviewFailureHandler.refuse(proposal, e.rule(), e.getCause());
         } catch (RuntimeException e) {
-            return refuseAfterFailure(proposal, "none", e);
+            return ReviewFailureHandler.refuse(proposal, "none", e);
         }
-    }
-
-    /**
-     * Logs an internal error during a review, and returns a refusal. The log has the stack trace but not the exception
-     * message, which may quote patient data.
-     */
-    private static ReviewVerdict refuseAfterFailure(Proposal proposal, String rule, Throwable failure) {
-        if (failure instanceof StoreException storeFailure) {
-            // A database failure is not the change's fault, so do not refuse the change. The review is retried.
-            throw storeFailure;
-        }
-        LOG.atError()
-                .addKeyValue("change", proposal.id())
-                .addKeyValue("rule", rule)
-                .addKeyValue("failure", failure.getClass().getName())
-                .addKeyValue(
-                        "at",
-                        Stream.of(failure.getStackTrace()).limit(LOGGED_FRAMES).toList())
-                .log("a review failed with an internal error; the change is refused");
-        return refusal(MandatoryRefusalReason.REVIEW_FAILED);
     }
 
     private boolean isConsented(SqlSession session, Proposal proposal, List<JsonNode> written) {

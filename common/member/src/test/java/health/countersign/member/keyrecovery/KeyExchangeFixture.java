@@ -40,6 +40,11 @@ public final class KeyExchangeFixture {
                                         responder.self(), session, InMemoryConsortium.NOW)
                                 .restrictedChanges(request)))
                         .forEach(records -> deliver(requester, records.values().stream()));
+                organizations.stream()
+                        .map(holder -> holder.read(session -> new MissingKeyAndContentProvider(
+                                        holder.self(), session, InMemoryConsortium.NOW)
+                                .escrowCopies(request)))
+                        .forEach(records -> deliver(requester, records.values().stream()));
             }
         }
     }

@@ -118,7 +118,7 @@ public final class BoundedHttpClient {
                             }
                             return response.statusCode() == 200
                                     ? reader.apply(response.pause())
-                                    : Future.failedFuture("HTTP status " + response.statusCode());
+                                    : Future.failedFuture(new HttpStatusException(response.statusCode()));
                         })
                         .onFailure(failure -> request.reset()))
                 .eventually(downloadClient::close);

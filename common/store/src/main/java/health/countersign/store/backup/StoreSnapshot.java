@@ -31,21 +31,8 @@ public final class StoreSnapshot implements Closeable {
     private static final int BUSY_TIMEOUT_MILLIS = 30_000;
     private static final int ROWS_PER_CHECK = 100;
 
-    /**
-     * Selects the references to files that the organization should have. The state "wanted" covers both files that are
-     * not fetched yet and files that the service has found to be lost. An author had its files from the start, so its
-     * wanted files are lost ones, of which an older backup may have the last copy.
-     */
-    private static final String EXPECTED_REFERENCES = """
-            FROM attachments a WHERE (a.state = 'held' OR (a.state = 'wanted' AND EXISTS (SELECT 1 FROM proposals p
-                WHERE p.ord = a.ord AND p.state = 'committed' AND p.author = ?)))
-            """;
-
-    private static final String EXPECTED_FILES = "SELECT file FROM (SELECT DISTINCT file " + EXPECTED_REFERENCES + """
-                AND file > ? ORDER BY file LIMIT ?) AS referenced
-            UNION SELECT file FROM (SELECT file FROM loose_files
-                WHERE file > ? AND attachment IS NOT NULL ORDER BY file LIMIT ?) AS uploaded
-            ORDER BY file LIMIT ?""";
+    /** The first version of the read model that records which of its missing files it once had. */
+    private static final int HELD_BEFORE_VERSION = 45;
 
     private final ReadModelDatabaseSettings settings;
     private final Map<StorePart, Connection> connections = new EnumMap<>(StorePart.class);
@@ -169,27 +156,37 @@ public final class StoreSnapshot implements Closeable {
     /** Returns the attachment files that the organization should have, in ascending order, after the given one. */
     public List<Digest> attachmentFiles(String organization, Optional<Digest> after, int limit) throws IOException {
         String from = after.map(Digest::hex).orElse("");
+        String query = "SELECT file FROM (SELECT DISTINCT file " + expectedReferences() + """
+                    AND file > ? ORDER BY file LIMIT ?) AS referenced
+                UNION SELECT file FROM (SELECT file FROM loose_files
+                    WHERE file > ? AND attachment IS NOT NULL ORDER BY file LIMIT ?) AS uploaded
+                ORDER BY file LIMIT ?""";
         return tables(StorePart.READ_MODEL).contains("attachments")
                 ? session(StorePart.READ_MODEL)
-                        .list(
-                                EXPECTED_FILES,
-                                row -> new Digest(row.getString(1)),
-                                organization,
-                                from,
-                                limit,
-                                from,
-                                limit,
-                                limit)
+                        .list(query, row -> new Digest(row.getString(1)), organization, from, limit, from, limit, limit)
                 : List.of();
     }
 
     /** Returns whether a file is among the {@link #attachmentFiles}. */
     public boolean expectsAttachmentFile(String organization, Digest file) throws IOException {
-        String query = "SELECT file " + EXPECTED_REFERENCES
+        String query = "SELECT file " + expectedReferences()
                 + " AND file = ? UNION SELECT file FROM loose_files WHERE file = ? AND attachment IS NOT NULL";
         return session(StorePart.READ_MODEL)
                 .one(query, row -> row.getString(1), organization, file.hex(), file.hex())
                 .isPresent();
+    }
+
+    /**
+     * Selects the references to files that the organization should have. The state "wanted" covers both files that are
+     * not fetched yet and files that have disappeared, of which an older backup may have the last copy. An author had
+     * its files from the start.
+     */
+    private String expectedReferences() throws IOException {
+        boolean recorded = StorePart.version(session(StorePart.READ_MODEL)) >= HELD_BEFORE_VERSION;
+        return """
+                FROM attachments a WHERE (a.state = 'held' OR (a.state = 'wanted' AND EXISTS (SELECT 1 FROM proposals p
+                    WHERE p.ord = a.ord AND p.state = 'committed' AND (p.author = ?%s))))
+                """.formatted(recorded ? " OR a.held_before = 1" : "");
     }
 
     private void requireNotRewritten() throws SnapshotObsoleteException {

@@ -1,5 +1,7 @@
 package health.countersign.store.entry;
 
+import static health.countersign.processes.Eventually.until;
+
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
@@ -15,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -109,7 +112,8 @@ public record AttachmentTable(SqlSession session) {
     /** Sets the state of an attachment's file. Returns false if its entry has been erased in the meantime. */
     public boolean setState(Row row, State state) {
         return session.update(
-                        "UPDATE attachments SET state = ?, tries = 0, next_try = 0" + WHERE_ROW,
+                        "UPDATE attachments SET state = ?, tries = 0, next_try = 0, lost = 0, acknowledged = 0"
+                                + WHERE_ROW,
                         state.wire(),
                         row.change().hex(),
                         row.position(),
@@ -117,10 +121,16 @@ public record AttachmentTable(SqlSession session) {
                 > 0;
     }
 
-    public void postpone(Row row, Instant until) {
+    /**
+     * Records a failed download.
+     *
+     * @param lost whether no other organization provides the file. The mark stays until the file arrives.
+     */
+    public void postpone(Row row, Instant until, boolean lost) {
         session.update(
-                "UPDATE attachments SET tries = tries + 1, next_try = ?" + WHERE_ROW,
+                "UPDATE attachments SET tries = tries + 1, next_try = ?, lost = lost | ?" + WHERE_ROW,
                 until.toEpochMilli(),
+                lost ? 1 : 0,
                 row.change().hex(),
                 row.position(),
                 row.attachment().text());
@@ -130,8 +140,35 @@ public record AttachmentTable(SqlSession session) {
      * Schedules a file to be downloaded again, because this organization's previously verified copy has disappeared or
      * has been altered.
      */
-    public void markLost(Digest file) {
-        session.update("UPDATE attachments SET state = 'wanted' WHERE file = ? AND state = 'held'", file.hex());
+    public void downloadAgain(Digest file) {
+        session.update(
+                "UPDATE attachments SET state = 'wanted', held_before = 1 WHERE file = ? AND state = 'held'",
+                file.hex());
+    }
+
+    /** Returns whether a file is missing here, and no other organization provides it. */
+    public boolean isLost(Digest file) {
+        return session.exists("SELECT 1 FROM attachments WHERE file = ? AND lost = 1 LIMIT 1", file.hex());
+    }
+
+    /** Returns a page of the files that should be in the storage, including escrow copies, in ascending order. */
+    public List<Digest> storedFiles(Optional<Digest> after, int limit) {
+        String from = after.map(Digest::hex).orElse("");
+        return session.list("""
+                SELECT file FROM (SELECT DISTINCT file FROM attachments
+                    WHERE state = 'held' AND file > ? ORDER BY file LIMIT ?) AS stored
+                UNION SELECT file FROM (SELECT DISTINCT file FROM escrow_files
+                    WHERE file > ? ORDER BY file LIMIT ?) AS stored
+                ORDER BY file LIMIT ?""", row -> new Digest(row.getString(1)), from, limit, from, limit, limit);
+    }
+
+    /** Returns the files that the entries of a change reference. */
+    public List<Digest> files(ChangeId change) {
+        return session.list(
+                "SELECT DISTINCT a.file FROM proposals p CROSS JOIN attachments a WHERE p.change_id = ?"
+                        + " AND a.ord = p.ord",
+                row -> new Digest(row.getString(1)),
+                change.hex());
     }
 
     /**

@@ -21,8 +21,8 @@ public record FileDeletionCandidateTable(SqlSession session) {
 
     /**
      * Returns an SQL statement that schedules attachment files for immediate deletion. The argument holds the FROM and
-     * WHERE clauses that select the files' rows in the {@code attachments} table. Run the statement before you delete
-     * those rows.
+     * WHERE clauses that select the files' rows in {@code attachments} or {@code escrow_files}. Run the statement
+     * before you delete those rows.
      */
     public static String expireNowSql(String fromWhere) {
         return "INSERT INTO loose_files (file, keep_until) SELECT DISTINCT file, 0" + fromWhere + DUE;
@@ -61,7 +61,8 @@ public record FileDeletionCandidateTable(SqlSession session) {
     public List<Digest> due(Instant now) {
         session.update(
                 "DELETE FROM loose_files WHERE keep_until < ?"
-                        + " AND EXISTS (SELECT 1 FROM attachments a WHERE a.file = loose_files.file)",
+                        + " AND (EXISTS (SELECT 1 FROM attachments a WHERE a.file = loose_files.file)"
+                        + " OR EXISTS (SELECT 1 FROM escrow_files f WHERE f.file = loose_files.file))",
                 now.toEpochMilli());
         return session.list(
                 "SELECT file FROM loose_files WHERE keep_until < ?",

@@ -2,6 +2,7 @@ package health.countersign.lab.command;
 
 import health.countersign.app.command.AuditLogCommand;
 import health.countersign.app.command.KeysCommand;
+import health.countersign.app.command.MissingDataCommand;
 import health.countersign.app.command.RootCommand;
 import health.countersign.app.command.StatusCommand;
 import health.countersign.app.command.TokenCommand;
@@ -63,6 +64,7 @@ public final class LabRootCommand extends RootCommand {
                 KeysCommand.class,
                 BackupCommand.class,
                 RestoreCommand.class,
+                MissingDataCommand.class,
                 TokenCommand.class,
                 LoadCommand.class);
     }

@@ -1,6 +1,8 @@
 package health.countersign.lab.canary;
 
 import health.countersign.domain.Bytes;
+import health.countersign.domain.OrganizationId;
+import health.countersign.lab.leak.SqliteFile;
 import health.countersign.store.content.AttachmentReference;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -14,12 +16,25 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The keys of all attachment files that any organization has ever stored. An organization must not have the file of a
- * withheld or erased entry, even if it lacks the key. Thread-safe.
+ * withheld or erased entry, even if it lacks the key, unless the marker allows an escrow copy. Thread-safe.
  */
 final class AttachmentKeys {
     private static final int CHUNK_BYTES = 192 * 1024 + 16;
 
     private final Map<String, Bytes> keys = new ConcurrentHashMap<>();
+
+    private final Set<Map.Entry<OrganizationId, String>> escrowed = ConcurrentHashMap.newKeySet();
+
+    /** Remembers the files that an organization stores only as escrow copies. */
+    void collectEscrowed(OrganizationId holder, SqliteFile view) {
+        view.rows("SELECT file FROM escrow_files EXCEPT SELECT file FROM attachments")
+                .forEach(row -> escrowed.add(Map.entry(holder, (String) row.get("file"))));
+    }
+
+    /** Returns how an organization that has an encrypted file is exposed to its content. */
+    Exposure exposure(OrganizationId organization, String name, Exposure otherwise) {
+        return escrowed.contains(Map.entry(organization, name)) ? Exposure.ESCROW : otherwise;
+    }
 
     /** Remembers the keys in a stored resource. */
     void collect(byte[] resource) {

@@ -31,7 +31,7 @@ record DatabaseReader(String name, SqliteFile database, BiFunction<Header, Bytes
     void visit(BiConsumer<String, byte[]> visitor) {
         for (String table : database.tables()) {
             TableCoverage.Encoding encoding = TableCoverage.of(name, table);
-            for (Map<String, Object> row : database.rows("SELECT * FROM " + table)) {
+            for (Map<String, Object> row : database.rows(query(table))) {
                 row.forEach((column, value) -> {
                     String surface = "%s.%s.%s".formatted(name, table, column);
                     visitor.accept(surface, bytes(value));
@@ -41,6 +41,12 @@ record DatabaseReader(String name, SqliteFile database, BiFunction<Header, Bytes
                 });
             }
         }
+    }
+
+    private static String query(String table) {
+        return table.equals("escrow_changes")
+                ? "SELECT e.*, s.header FROM escrow_changes e JOIN signed_proposals s USING (ord)"
+                : "SELECT * FROM " + table;
     }
 
     /** Recognizes a header or a response, on which trying all keys would only take time. */

@@ -14,6 +14,8 @@ enum Exposure {
     HISTORY,
     /** In a message that the organization's gateway has sent to another system. */
     FEED,
+    /** In the encrypted file of an escrow copy, whose key is in an entry that the organization cannot read. */
+    ESCROW,
     /** In any response to a guardian or a relative of the patient. */
     GUARDIAN,
     /** In a place that must never have patient data, such as a log, a notification or the ledger. */

@@ -5,6 +5,7 @@ import static health.countersign.lab.canary.CanaryConsortium.MEMBERS;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.platform.http.JsonTemplates.textAt;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.OrganizationId;
@@ -28,6 +29,9 @@ import java.util.Set;
 final class KnownIds {
     private static final String VERSIONS = "SELECT e.card, e.section, e.type, e.id, e.place, e.body, p.change_id"
             + " FROM entries e JOIN proposals p ON p.ord = e.ord ORDER BY e.ord";
+
+    private static final String ESCROW_DOWNLOADS =
+            "SELECT ord FROM escrow_downloads JOIN proposals USING (ord) WHERE state = 'committed'";
 
     private final CanaryConsortium consortium;
     private final Map<String, Set<Map<String, String>>> lists = new HashMap<>();
@@ -54,8 +58,10 @@ final class KnownIds {
                 .map(Marker::text)
                 .toList());
         for (OrganizationId member : MEMBERS) {
-            for (Map<String, Object> row :
-                    new SqliteFile(consortium.files().view(member).resolve("view.db")).rows(VERSIONS)) {
+            SqliteFile view = new SqliteFile(consortium.files().view(member).resolve("view.db"));
+            until(() -> view.rows(ESCROW_DOWNLOADS).isEmpty());
+            attachments.collectEscrowed(member, view);
+            for (Map<String, Object> row : view.rows(VERSIONS)) {
                 byte[] body = StoredBodyCodec.decode((byte[]) row.get("body")).array();
                 attachments.collect(body);
                 if (scanner.find(body).isPresent()

@@ -5,13 +5,19 @@ import static health.countersign.lab.canary.CanaryConsortium.CLINIC;
 import static health.countersign.lab.canary.CanaryConsortium.HOSPITAL;
 import static health.countersign.lab.canary.CanaryConsortium.MEMBERS;
 
+import java.util.Set;
+
 /** Sends a labeled fact in each format, to a card of which all members are parties. */
 record LabelOnArrivalScenario(CanaryPatient patient) implements Scenario {
     @Override
     public void share() {
         patient.register(MEMBERS);
         for (InputFormat format : InputFormat.values()) {
-            format.send(patient, patient.marker(format).readBy(AUTHOR), true);
+            Marker marker = patient.marker(format).readBy(AUTHOR).allow(Set.of(Exposure.ESCROW), HOSPITAL, CLINIC);
+            if (format == InputFormat.BINARY) {
+                marker.require(Set.of(Exposure.ESCROW), HOSPITAL, CLINIC);
+            }
+            format.send(patient, marker, true);
         }
     }
 

@@ -22,12 +22,13 @@ record ResponseSearch(Findings findings, AttachmentKeys attachments) {
     /** Returns the status of the first response, or that of the manifest for an export. */
     int search(Reader reader, RouteProbe probe, Map<String, String> ids) {
         Consumer<HttpResponse<byte[]>> search = response -> {
-            byte[] body = probe.route().path().contains("/attachments/") && response.statusCode() == 200
-                    ? attachments.decrypt(ids.get("file"), response.body())
-                    : response.body();
+            boolean isFile = probe.route().path().contains("/attachments/") && response.statusCode() == 200;
+            byte[] body = isFile ? attachments.decrypt(ids.get("file"), response.body()) : response.body();
             Exposure exposure = reader.isGuardian() ? Exposure.GUARDIAN : probe.exposure();
             String surface = probe + " as " + reader.role();
-            findings.search(reader.organization(), exposure, surface, body);
+            Exposure ofBody =
+                    isFile ? attachments.exposure(reader.organization(), ids.get("file"), exposure) : exposure;
+            findings.search(reader.organization(), ofBody, surface, body);
             findings.search(
                     reader.organization(),
                     exposure,

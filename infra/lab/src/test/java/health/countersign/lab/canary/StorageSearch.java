@@ -79,11 +79,13 @@ record StorageSearch(CanaryConsortium consortium, AttachmentKeys attachments, Fi
         }
         boolean ofGateway = Set.of(CanaryConsortium.X12_FOLDER, JournalReader.FOLDER)
                 .contains(path.getName(1).toString());
+        OrganizationId owner = new OrganizationId(path.getName(0).toString());
+        String file = path.getFileName().toString();
         findings.search(
-                new OrganizationId(path.getName(0).toString()),
-                ofGateway ? Exposure.JOURNAL : Exposure.STORED,
+                owner,
+                ofGateway ? Exposure.JOURNAL : attachments.exposure(owner, file, Exposure.STORED),
                 "file " + name,
-                attachments.decrypt(path.getFileName().toString(), bytes));
+                attachments.decrypt(file, bytes));
     }
 
     /** Searches the data that must never have plaintext, and that is not a file or is compressed in its files. */

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.ToIntFunction;
 
 /**
@@ -201,6 +202,13 @@ public final class MemberAccessMatrix {
         rows.put(
                 "GET /v1/attachments/:file",
                 () -> expectOwn(HttpMethod.GET, "/v1/attachments/" + "ab".repeat(32), 403));
+        rows.put(
+                "GET /v1/proposals/:change/escrow-files",
+                () -> expectOwn(HttpMethod.GET, "/v1/proposals/" + "ab".repeat(32) + "/escrow-files", 403));
+        rows.put("GET /v1/missing-data", () -> expectOwn(HttpMethod.GET, "/v1/missing-data", 200));
+        rows.put(
+                "POST /v1/missing-data/:card/acknowledgment",
+                () -> expectOwn(HttpMethod.POST, "/v1/missing-data/" + UUID.randomUUID() + "/acknowledgment", 404));
         // The empty body is valid here, but the consortium under test has not enabled the protocol feature 'erasure'.
         rows.put(
                 "POST /v1/cards/:card/own-copy/erasure",

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.client.Change;
-import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.leak.CanaryScanner;
 import health.countersign.lab.run.LabProgramKind;
@@ -18,10 +17,7 @@ import health.countersign.lab.years.MemberApiDriver.ServiceResponse;
 import health.countersign.postgres.PostgresServer;
 import health.countersign.processes.LongRunning;
 import health.countersign.processes.TestPrerequisiteCheck;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.apache.commons.io.function.IOConsumer;
@@ -163,38 +158,15 @@ class BackupRestoreIT {
     }
 
     private String addDocument(Card card) throws Exception {
-        String file = new JsonObject(post("/fhir/Binary", "application/pdf", "scan of " + card.id())).getString("id");
-        post("/fhir/DocumentReference", "application/fhir+json", """
+        String file = ward.create("Binary", "application/pdf", "scan of " + card.id());
+        ward.create("DocumentReference", "application/fhir+json", """
                 {"resourceType": "DocumentReference", "status": "current", "subject": {"reference": "Patient/%s"},
                  "content": [{"attachment": {"url": "Binary/%s"}}]}""".formatted(card.patient(), file));
         return file;
     }
 
-    private String post(String path, String type, String body) throws Exception {
-        HttpResponse<String> response = ConsortiumFixtures.send(
-                ConsortiumFixtures.request(ward.address().resolve(path), ward.token())
-                        .header("content-type", type)
-                        .POST(BodyPublishers.ofString(body)));
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
-        return response.body();
-    }
-
     private void eraseAfterBackup() {
-        String proposed = consortium
-                .succeed("erasure propose %s --whole-card --dir @ward".formatted(erased.id()))
-                .text();
-        String erasure = Pattern.compile("proposed the erasure (\\w+)")
-                .matcher(proposed)
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
-        for (String id : RESTORED) {
-            until(() -> consortium.driver(id).get("/v1/erasures").body().contains(erasure));
-            consortium.succeed("erasure approve %s --dir @%s".formatted(erasure, id));
-        }
-        consortium.succeed("erasure status %s --dir @ward --wait 180".formatted(erasure));
-
+        consortium.erase(erased.id() + " --whole-card", "ward", RESTORED);
         consortium.succeed(
                 "handover %s --dir @ward --remove %s --remove %s --wait 180".formatted(left.id(), FOUNDER, NEWCOMER));
         for (String id : RESTORED) {

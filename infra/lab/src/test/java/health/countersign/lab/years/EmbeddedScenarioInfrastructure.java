@@ -1,16 +1,19 @@
 package health.countersign.lab.years;
 
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.lab.cluster.ProgramProcess;
 import health.countersign.lab.cluster.ProgramProcess.Program;
 import health.countersign.lab.run.LabProgramKind;
 import health.countersign.platform.access.Principal;
 import health.countersign.processes.FreePortAllocator;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.file.PathUtils;
 
 /** Scenario infrastructure with one local broker and one ledger node, each in its own process. */
 final class EmbeddedScenarioInfrastructure implements ScenarioInfrastructure {
@@ -58,6 +61,15 @@ final class EmbeddedScenarioInfrastructure implements ScenarioInfrastructure {
                     program, new Program(program.toString(), settings, management, overlay), consortium.path("logs")));
         }
         programs.forEach(ProgramProcess::awaitReady);
+    }
+
+    /** Kills the broker, deletes its data, and starts it again. */
+    void loseKafka(MultiHostConsortium consortium) throws IOException {
+        ProgramProcess broker = programs.get(0);
+        broker.process().kill();
+        PathUtils.deleteDirectory(new ConsortiumDirectoryLayout(consortium.path("ward")).kafka());
+        broker.restart();
+        broker.awaitReady();
     }
 
     @Override

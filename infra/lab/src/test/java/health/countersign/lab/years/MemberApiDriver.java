@@ -55,6 +55,15 @@ record MemberApiDriver(String id, Path directory, int port) {
         return send(request(path), token());
     }
 
+    /** Creates a FHIR resource, and returns its id. */
+    String create(String type, String contentType, String body) {
+        ServiceResponse response = send(
+                request("/fhir/" + type).header("content-type", contentType).POST(BodyPublishers.ofString(body)),
+                token());
+        assertThat(response.status()).as(response.body()).isEqualTo(201);
+        return response.json().getString("id");
+    }
+
     ServiceResponse put(String path, String json) {
         return send(
                 request(path).header("content-type", "application/json").PUT(BodyPublishers.ofString(json)), token());

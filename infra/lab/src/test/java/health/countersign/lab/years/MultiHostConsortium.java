@@ -1,5 +1,6 @@
 package health.countersign.lab.years;
 
+import static health.countersign.processes.Eventually.until;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
@@ -174,16 +176,25 @@ final class MultiHostConsortium implements AutoCloseable {
     /** Starts one of an organization's programs with the current release. */
     ProgramProcess start(String id, LabProgramKind program) {
         Path file = settings(id, program);
-        int management = Uncheck.get(() -> YAML.readTree(file.toFile()))
-                .at("/management/port")
-                .asInt();
+        int management = managementPort(id, program);
         String name = id + "-" + program;
         programs.put(name, ProgramProcess.start(program, new Program(name, file, management), path("logs")));
         return programs.get(name);
     }
 
+    int managementPort(String id, LabProgramKind program) {
+        return Uncheck.get(() -> YAML.readTree(settings(id, program).toFile()))
+                .at("/management/port")
+                .asInt();
+    }
+
     ProgramProcess service(String id) {
         return programs.get(id + "-" + LabProgramKind.MEDICAL);
+    }
+
+    /** Returns the processes of all organizations. */
+    List<ProgramProcess> programs() {
+        return List.copyOf(programs.values());
     }
 
     /** Stops the process of an earlier release, and restarts the organization's service with the current one. */
@@ -257,6 +268,23 @@ final class MultiHostConsortium implements AutoCloseable {
         await("all lanes of %s are at version %d".formatted(id, version))
                 .atMost(TIMEOUT)
                 .until(() -> driver(id).laneVersions(), Set.of(version)::equals);
+    }
+
+    /** Proposes an erasure with the given arguments, has the other holders approve it, and waits for all receipts. */
+    void erase(String arguments, String proposer, List<String> others) {
+        String proposed = succeed("erasure propose %s --dir @%s".formatted(arguments, proposer))
+                .text();
+        String erasure = Pattern.compile("proposed the erasure (\\w+)")
+                .matcher(proposed)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        for (String id : others) {
+            until(() -> driver(id).get("/v1/erasures").body().contains(erasure));
+            succeed("erasure approve %s --dir @%s".formatted(erasure, id));
+        }
+        succeed("erasure status %s --dir @%s --wait 180".formatted(erasure, proposer));
     }
 
     CommandResult succeed(String command) {

@@ -43,6 +43,7 @@ public final class ProductRootCommand extends RootCommand {
                 KeysCommand.class,
                 BackupCommand.class,
                 RestoreCommand.class,
+                MissingDataCommand.class,
                 TokenCommand.class);
     }
 }

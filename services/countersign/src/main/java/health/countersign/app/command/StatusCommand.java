@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:Nothing needs attention.",
-            "1:An organization is unresponsive, a certificate expires within 30 days, or the service"
-                    + " rejected the request. With --security, a check is unsafe or unknown.",
+            "1:An organization is unresponsive, data is missing, a certificate expires within 30 days, or the"
+                    + " service rejected the request. With --security, a check is unsafe or unknown.",
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
@@ -68,6 +68,10 @@ public final class StatusCommand extends ServiceCommand {
             formatter.waiting().forEach(console::line);
             console.line("Certificates of this service");
             formatter.certificates().forEach(console::line);
+            formatter.missingData().ifPresent(missing -> {
+                console.line("Missing data");
+                console.line(missing);
+            });
         }
         return formatter.needsAttention() ? ExitCode.NO : ExitCode.OK;
     }

@@ -58,20 +58,21 @@ class IncompleteBackupTest {
         Digest missing = reference("missing", "lab", "held");
         Digest damaged = reference("damaged", "lab", "held");
         store(damaged, "dama");
-        Digest knownAsLost = reference("lost", "clinic", "held");
+        Digest knownAsLost = reference("lost", "clinic", "wanted");
+        Digest disappeared = reference("disappeared", "lab", "held");
         database.write(session -> {
-                    new AttachmentTable(session).markLost(knownAsLost);
+                    new AttachmentTable(session).downloadAgain(disappeared);
                     return null;
                 })
                 .join();
-        String[] lacking = {missing.hex(), damaged.hex(), knownAsLost.hex(), "is incomplete"};
+        String[] lacking = {missing.hex(), damaged.hex(), knownAsLost.hex(), disappeared.hex(), "is incomplete"};
 
         backUp("").is(ExitCode.INCOMPLETE, lacking);
 
         assertThat(out.files()).hasSize(3).containsAll(OLD_BACKUPS);
         assertThat(newest()).endsWith("Z.incomplete.age");
         restore("--check").is(ExitCode.INCOMPLETE, lacking);
-        restore("--into @restored").is(ExitCode.OK, "and 1 attachment files", "lacks 3 attachment files");
+        restore("--into @restored").is(ExitCode.OK, "and 1 attachment files", "lacks 4 attachment files");
     }
 
     @Test

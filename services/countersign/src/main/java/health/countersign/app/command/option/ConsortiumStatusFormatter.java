@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -114,12 +115,35 @@ public record ConsortiumStatusFormatter(JsonObject status) {
         return lines.isEmpty() ? List.of("  none") : lines;
     }
 
+    /** Returns a line about the data that the service lacks, or empty if it reports none. */
+    public Optional<String> missingData() {
+        return Optional.ofNullable(status.getJsonObject("missing"))
+                .filter(missing -> missing.getLong("changes") + missing.getLong("files") > 0)
+                .map(missing -> "  %s. Run 'countersign missing-data' to list the cards.".formatted(missing(missing)));
+    }
+
+    /** Describes the numbers of missing changes and files, of one card or of all cards. */
+    public static String missing(JsonObject counts) {
+        long acknowledged = counts.getLong("acknowledged");
+        String state =
+                acknowledged < counts.getLong("changes") + counts.getLong("files") ? "recovering" : "acknowledged";
+        return "%s: %s and %s%s"
+                .formatted(
+                        counts.getLong("overdue") > 0 ? "OVERDUE" : state,
+                        count(counts.getLong("changes"), "change"),
+                        count(counts.getLong("files"), "file"),
+                        counts.getLong("lostFiles") > 0
+                                ? " (%s lost)".formatted(count(counts.getLong("lostFiles"), "file"))
+                                : "");
+    }
+
     /**
-     * Returns whether the status needs attention: either a member is unresponsive, or a certificate expires within 30
-     * days.
+     * Returns whether the status needs attention: data is overdue, a member is unresponsive, or a certificate expires
+     * within 30 days.
      */
     public boolean needsAttention() {
-        return list("members").stream().anyMatch(member -> member.containsKey("silentSince"))
+        return status.getJsonObject("missing", new JsonObject()).getLong("overdue", 0L) > 0
+                || list("members").stream().anyMatch(member -> member.containsKey("silentSince"))
                 || list("certificates").stream()
                         .anyMatch(each -> each.getLong("ends") - now() < EXPIRY_WARNING.toMillis());
     }
