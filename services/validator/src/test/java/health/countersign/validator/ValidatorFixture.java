@@ -15,6 +15,7 @@ import health.countersign.domain.Event.ChangeCommitted;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
+import health.countersign.embedded.broker.BrokerDiskSnapshot;
 import health.countersign.embedded.broker.BrokerSettings;
 import health.countersign.embedded.broker.EmbeddedBroker;
 import health.countersign.embedded.ledger.EmbeddedLedgerNode;
@@ -35,6 +36,7 @@ import health.countersign.processes.ChildJvmProcess;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,6 +47,9 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.apache.commons.io.function.Uncheck;
 
 /**
@@ -64,7 +69,7 @@ final class ValidatorFixture implements AutoCloseable {
 
     private final Queue<BatchDrafted> unsealed = new ConcurrentLinkedQueue<>();
     private final List<RunningService> validators = new ArrayList<>();
-    private final EmbeddedBroker broker;
+    private EmbeddedBroker broker;
     final KafkaSettings kafka;
     private final Path directory;
     private volatile boolean sealing = true;
@@ -127,6 +132,31 @@ final class ValidatorFixture implements AutoCloseable {
 
     TopicDataLossSimulator truncator() {
         return new TopicDataLossSimulator(kafka);
+    }
+
+    /** Copies the broker's disk. Stop the validators first, so that the copy contains no open Kafka transaction. */
+    BrokerDiskSnapshot brokerDisk() {
+        return BrokerDiskSnapshot.of(directory.resolve("broker").resolve("data"));
+    }
+
+    /**
+     * Restarts the broker as after a power failure.
+     *
+     * @param isTruncated selects, by name, the partitions that lose the records that are newer than the snapshot
+     */
+    void restartBroker(BrokerDiskSnapshot disk, Predicate<String> isTruncated) throws IOException {
+        broker.close();
+        try (Stream<Path> files = Files.list(disk.data())) {
+            for (Path partition : files.filter(Files::isDirectory).toList()) {
+                String name = partition.getFileName().toString();
+                if (name.startsWith("__cluster_metadata") || !isTruncated.test(name)) {
+                    PathUtils.deleteDirectory(disk.copy().resolve(name));
+                    Files.move(partition, disk.copy().resolve(name));
+                }
+            }
+        }
+        disk.restore();
+        broker = EmbeddedBroker.start(BrokerSettings.in(directory.resolve("broker")));
     }
 
     /** Proposes a change. The members approve it automatically. */
@@ -235,7 +265,8 @@ final class ValidatorFixture implements AutoCloseable {
      */
     @Override
     public void close() {
-        try (broker) {
+        EmbeddedBroker running = broker;
+        try (running) {
             ledgerProxy.mode(FaultyLedgerProxy.Mode.OPEN);
             validators.forEach(program -> await(program.stop()));
             await(log.close());

@@ -65,10 +65,13 @@ public class DelayedPollConsumer<K, V> extends KafkaConsumer<K, V> {
      * power failure. With recovery enabled, the consumer resumes at the new end of the partition. Without it, the next
      * poll fails.
      *
+     * <p>This method has an effect only if {@code auto.offset.reset} is {@code none}. With any other value, Kafka's
+     * client moves the position back and does not report the truncation.
+     *
      * @param listener a callback that runs on the polling thread. It receives a map from each truncated partition to
      *     the first offset that was lost.
      */
-    public void resumeAfterTruncation(Consumer<Map<TopicPartition, Long>> listener) {
+    void resumeAfterTruncation(Consumer<Map<TopicPartition, Long>> listener) {
         truncationListener = Optional.of(listener);
     }
 

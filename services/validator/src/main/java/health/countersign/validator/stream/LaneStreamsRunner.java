@@ -9,7 +9,6 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.streams.CloseOptions;
@@ -25,25 +24,19 @@ public final class LaneStreamsRunner {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(15);
     private static final long RETRY_MILLIS = 5_000;
     private static final long RENEW_MILLIS = 60_000;
-    private static final long TRUNCATION_DEBOUNCE_MILLIS = 1_000;
 
     private final Vertx vertx;
-    /**
-     * Creates the Kafka Streams instance. The function's argument is a callback to run when Kafka has truncated a log.
-     */
-    private final Function<Runnable, KafkaStreams> streamsFactory;
-
+    private final Supplier<KafkaStreams> streamsFactory;
     private final LocalStateFreshnessCheck localState;
     private final KafkaAccessDenialTracker authorizationMonitor;
     private Optional<KafkaStreams> streams = Optional.empty();
     private long timer;
     private boolean closing;
-    private boolean restoring;
     private volatile boolean paused;
 
     private LaneStreamsRunner(
             Vertx vertx,
-            Function<Runnable, KafkaStreams> streamsFactory,
+            Supplier<KafkaStreams> streamsFactory,
             LocalStateFreshnessCheck localState,
             KafkaAccessDenialTracker authorizationMonitor) {
         this.vertx = vertx;
@@ -60,10 +53,10 @@ public final class LaneStreamsRunner {
             Vertx vertx, Supplier<Topology> topology, StreamsSettings settings, KafkaSettings kafka) {
         LaneStreamsRunner lanes = new LaneStreamsRunner(
                 vertx,
-                onTruncation -> new KafkaStreams(
+                () -> new KafkaStreams(
                         topology.get(),
                         settings.properties(kafka),
-                        new StreamsClientSupplier(kafka.gather(), onTruncation),
+                        new StreamsClientSupplier(kafka.gather()),
                         new MonotonicTime(WallClock.system())),
                 new LocalStateFreshnessCheck(settings, kafka),
                 new KafkaAccessDenialTracker(kafka));
@@ -92,7 +85,7 @@ public final class LaneStreamsRunner {
 
     private synchronized void startStreams(boolean current) {
         if (!closing && !paused) {
-            KafkaStreams next = streamsFactory.apply(this::onTruncation);
+            KafkaStreams next = streamsFactory.get();
             if (!current) {
                 LOG.atInfo().log("local lane state is missing or out of date; restoring it from Kafka");
                 next.cleanUp();
@@ -123,28 +116,6 @@ public final class LaneStreamsRunner {
                 restart();
             }
         });
-    }
-
-    /**
-     * Schedules a rebuild of the local lane state from the changelog after Kafka has truncated a log. The rebuild is
-     * needed because this process may already have applied events that the truncation removed, so its state could
-     * differ from that of the other validators. If several threads report the same truncation, the state is rebuilt
-     * only once.
-     */
-    private synchronized void onTruncation() {
-        if (!restoring) {
-            restoring = true;
-            vertx.setTimer(TRUNCATION_DEBOUNCE_MILLIS, due -> runOrdered(this::restoreFromChangelog));
-        }
-    }
-
-    private void restoreFromChangelog() {
-        LOG.atWarn().log("detected log truncation in Kafka; restoring lane state from the remaining records");
-        synchronized (this) {
-            restoring = false;
-        }
-        current().ifPresent(LaneStreamsRunner::close);
-        startStreams(false);
     }
 
     /**

@@ -87,6 +87,8 @@ public record StreamsSettings(
     private void consumer(Properties properties) {
         properties.put(main(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG), (int) session.toMillis());
         properties.put(main(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG), (int) (session.toMillis() / 4));
+        // With a reset policy, the consumer also handles a log truncation: it resumes at the first lost offset, and
+        // throws no exception. The lane state does not have to be rebuilt afterward (ADR 6).
         properties.put(StreamsConfig.consumerPrefix(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG), "earliest");
         properties.put(StreamsConfig.consumerPrefix(ConsumerConfig.FETCH_MIN_BYTES_CONFIG), 1);
         properties.put(
