@@ -55,14 +55,15 @@ public final class EpochStartRequester {
     private final AmendmentTracker tracker;
     private final KafkaClusterCheck cluster;
     private final EpochRequestBackoff backoff = new EpochRequestBackoff();
+    private final ReadBackMonitor readBack = new ReadBackMonitor();
     private Future<EventReader> reader =
             Future.failedFuture("not subscribed yet to the Kafka topic for consortium updates");
     private Future<?> reconciling = Future.succeededFuture();
     private boolean rerun;
 
     /**
-     * Whether Kafka has lost the latest records of the amendments topic. If so, this service may have to publish an
-     * amendment event again, even though it has already read that event from the topic.
+     * Whether Kafka has lost, or may have lost, records of the amendments topic. If so, this service publishes all of
+     * its amendment events again, because the tracker also holds the events that were lost.
      */
     private boolean truncated;
 
@@ -93,6 +94,12 @@ public final class EpochStartRequester {
                 ensureSubscribed();
             }
             cluster.verify(self.epoch());
+            if (readBack.tick()) {
+                LOG.atWarn()
+                        .addKeyValue("topic", Topic.CONSORTIUM.wire())
+                        .log("timed out reading acknowledged amendment events back from Kafka; publishing them again");
+                truncated = true;
+            }
             reconcile();
         });
     }
@@ -147,12 +154,14 @@ public final class EpochStartRequester {
 
     /** Publishes an amendment (a new version of the consortium document) and its signatures to the other members. */
     public Future<Void> publish(Amendment amendment) {
-        Event signed = new AmendmentSigned(amendment);
+        List<Event> signed = List.of(new AmendmentSigned(amendment));
         return ensureSubscribed()
                 .compose(usable -> usable
-                        ? log.append(Topic.CONSORTIUM, 0, self.id().value(), List.of(signed))
+                        ? readBack.track(
+                                signed,
+                                () -> log.append(Topic.CONSORTIUM, 0, self.id().value(), signed))
                         : Future.failedFuture(topicUnavailable().exception()))
-                .compose(appended -> receive(List.of(signed)));
+                .compose(appended -> receive(signed));
     }
 
     private static Problem topicUnavailable() {
@@ -256,12 +265,15 @@ public final class EpochStartRequester {
         boolean all = truncated;
         truncated = false;
         return work.compute(() -> unpublishedEvents(versions, all))
-                .compose(events -> events.isEmpty()
-                        ? Future.succeededFuture()
-                        : log.appendAll(Topic.CONSORTIUM, 0, self.id().value(), events)
-                                .compose(v -> receive(events)))
+                .compose(events -> events.isEmpty() ? Future.succeededFuture() : publishAll(events))
                 .onSuccess(v -> announcedVersion = Collections.min(versions))
                 .onFailure(failure -> truncated |= all);
+    }
+
+    private Future<Void> publishAll(List<Event> events) {
+        String key = self.id().value();
+        return readBack.track(events, () -> log.appendAll(Topic.CONSORTIUM, 0, key, events))
+                .compose(v -> receive(events));
     }
 
     /**
@@ -305,7 +317,9 @@ public final class EpochStartRequester {
     private final class Listener implements LaneHandler {
         @Override
         public Future<Void> handle(RecordBatch poll) {
-            return receive(poll.events().toList());
+            List<Event> events = poll.events().toList();
+            readBack.onRead(events);
+            return receive(events);
         }
 
         @Override
