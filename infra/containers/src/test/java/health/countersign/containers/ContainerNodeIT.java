@@ -1,5 +1,7 @@
 package health.countersign.containers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import health.countersign.bigchaindb.LedgerNodeContract;
 import health.countersign.bigchaindb.LedgerUnderTest;
 import health.countersign.ledger.BigchainDbSettings.Node;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** Runs the ledger contract tests against the containerized node. */
 @LongRunning
@@ -33,6 +36,12 @@ class ContainerNodeIT extends LedgerNodeContract {
     @Override
     protected LedgerUnderTest underTest() {
         return new OneContainer();
+    }
+
+    @Test
+    void imageUsesDebianSecurityRepository() throws Exception {
+        assertThat(container.execInContainer("cat", "/etc/apt/sources.list").getStdout())
+                .contains("debian-security bookworm-security main");
     }
 
     private static final class OneContainer implements LedgerUnderTest {
