@@ -79,17 +79,37 @@ def is_listening(address: str) -> bool:
 def started(command: list[str], environment: dict[str, str], lock: int) -> Iterator['subprocess.Popen[bytes]']:
     """Runs a program, and finally stops it with all its child processes.
 
-    The program inherits the lock, so that the data directory stays locked if only the supervisor is killed.
+    The program inherits the lock, so that the data directory stays locked until its last process has exited.
     """
-    process = subprocess.Popen(command, env=environment, pass_fds=[lock], start_new_session=True)
-    try:
-        yield process
-    finally:
-        signal_group(process.pid, signal.SIGTERM)
-        with contextlib.suppress(subprocess.TimeoutExpired):
-            process.wait(STOP_TIMEOUT_SECONDS)
-        signal_group(process.pid, signal.SIGKILL)
-        process.wait()
+    with watched_process_group() as group:
+        # Python 3.10 lacks the argument process_group. preexec_fn is safe, because the supervisor has only one thread.
+        process = subprocess.Popen(
+            command,
+            env=environment,
+            stdin=subprocess.DEVNULL,
+            pass_fds=[lock],
+            preexec_fn=lambda: os.setpgid(0, group),  # noqa: PLW1509
+        )
+        try:
+            yield process
+        finally:
+            signal_group(group, signal.SIGTERM)
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                process.wait(STOP_TIMEOUT_SECONDS)
+            signal_group(group, signal.SIGKILL)
+            process.wait()
+
+
+@contextlib.contextmanager
+def watched_process_group() -> Iterator[int]:
+    """Yields the id of a new process group, which is killed when the supervisor exits, even by SIGKILL.
+
+    The group's leader waits for the end of a pipe that only the supervisor holds open. Linux's parent-death signal
+    would not suffice, because it does not reach the processes that BigchainDB forks.
+    """
+    command = ['/bin/sh', '-c', "trap '' HUP TERM; read -r _; kill -s KILL 0"]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, preexec_fn=os.setpgrp) as watchdog:  # noqa: PLW1509
+        yield watchdog.pid
 
 
 def signal_group(group: int, number: int) -> None:
