@@ -22,7 +22,7 @@ def parse_arguments() -> argparse.Namespace:
     file_help = "the output of the command 'validators'; - reads standard input"
 
     commands.add_parser('run', help='run the node until SIGTERM').set_defaults(action=run)
-    commands.add_parser('status', help='show the height, peers and validators').set_defaults(action=show_status)
+    commands.add_parser('status', help='show the height, peers, validators and version').set_defaults(action=show_status)
 
     validators = commands.add_parser('validators', help='print the list of validators, with at most one change')
     validators.set_defaults(action=print_validators)
@@ -46,7 +46,8 @@ def run(node: NodeClient, _: argparse.Namespace) -> None:
 
 
 def show_status(node: NodeClient, _: argparse.Namespace) -> None:
-    sync = node.rpc('status')['sync_info']
+    status = node.rpc('status')
+    sync = status['sync_info']
     validators = node.validators()
     own_key = node.settings.description().validator_key
     peers = sorted(peer['node_info']['moniker'] for peer in node.rpc('net_info')['peers'] or [])
@@ -56,6 +57,7 @@ def show_status(node: NodeClient, _: argparse.Namespace) -> None:
     print(f'tolerated failures: {validators.tolerated_failures()}')
     for key, power in sorted(validators.powers.items()):
         print(f'validator: {format_key(key)} power {power}{" (this node)" if key == own_key else ""}')
+    print(f'tendermint: {status["node_info"]["version"]}')
     if sync['catching_up']:
         raise NodeError('the node is catching up, or has not reached a peer since it started')
 

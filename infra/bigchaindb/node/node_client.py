@@ -27,7 +27,8 @@ class NodeClient:
         return response['result']
 
     def api(self, path: str, body: object = None) -> Any:
-        return request(f'http://{connectable(self.settings.api)}/api/v1/{path}', body)
+        timeout = READ_TIMEOUT_SECONDS if body is None else COMMIT_TIMEOUT_SECONDS
+        return request(f'http://{connectable(self.settings.api)}/api/v1/{path}', body, timeout)
 
     def validators(self) -> ValidatorSet:
         """Returns BigchainDB's validator set, which reflects an election one block earlier than Tendermint's."""
@@ -40,11 +41,10 @@ class NodeClient:
         self.api('transactions?mode=commit', transaction)
 
 
-def request(url: str, body: object = None) -> Any:
+def request(url: str, body: object = None, timeout: float = READ_TIMEOUT_SECONDS) -> Any:
     """Sends a GET request, or a POST request if there is a body. Never uses a proxy."""
     data = None if body is None else json.dumps(body).encode()
     message = urllib.request.Request(url, data, {'Content-Type': 'application/json'})
-    timeout = READ_TIMEOUT_SECONDS if body is None else COMMIT_TIMEOUT_SECONDS
     try:
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(message, timeout=timeout) as response:
             return json.load(response)

@@ -1,4 +1,4 @@
-"""Lets a node that died go on where BigchainDB 2.2.2 and Tendermint 0.31.5 would never start again."""
+"""Lets a node that died go on where BigchainDB 2.2.2 and Tendermint 0.31 would never start again."""
 
 
 def recovering(application):
@@ -14,9 +14,9 @@ def recovering(application):
             return super().init_chain(genesis)
 
         def deliver_tx(self, raw_transaction):
-            """Tendermint keeps an empty answer as none, and panics when it reads it after a death within a commit.
+            """Tendermint stores an empty response as nil. After a downgrade, 0.31.5 would panic when it replays one.
 
-            The log fills it: nodes need not agree on that (Tendermint 0.31.5, types/results.go).
+            The log fills it: nodes need not agree on that (Tendermint 0.31, types/results.go).
             """
             answer = super().deliver_tx(raw_transaction)
             answer.log = answer.log or 'judged'

@@ -20,6 +20,7 @@ import abci.server
 import bigchaindb
 import bigchaindb.start
 import bigchaindb.utils
+import bigchaindb.version
 import pymongo.errors
 from aiohttp import web
 from bigchaindb.backend import schema
@@ -29,15 +30,19 @@ from bigchaindb.backend.localmongodb.schema import INDEXES
 from bigchaindb.common.transaction import Transaction
 from bigchaindb.core import rollback
 from bigchaindb.exceptions import CriticalDoubleSpend
-from bigchaindb.web import websocket_server
+from bigchaindb.web import server, websocket_server
 from gevent.server import StreamServer
 from pymongo.uri_parser import parse_uri
 
 from guard import guarded
+from node_client import request
+from node_settings import NodeError
 from recovery import forget_uncommitted_election, recovering
 
 FAULTS_OF_THE_NODE = (BackendError, CriticalDoubleSpend, pymongo.errors.PyMongoError, OSError, MemoryError)
 DATABASE_TIMEOUT_SECONDS = 60
+HEALTH_TIMEOUT_SECONDS = 1
+TENDERMINT_VERSION = '0.31.12'  # as in tendermint/go.mod
 
 
 def address(text):
@@ -100,16 +105,38 @@ def configure(arguments):
     config = bigchaindb.config
     config['database'].update(name=use_database(arguments.database))
     config['server'].update(bind='%s:%d' % arguments.api, workers=arguments.workers, loglevel='warning')
+    # By default, gunicorn creates a control socket in the user's home directory, which all nodes would share.
+    config['server'].update(control_socket_disable=True)
     host, port = arguments.events
     config['wsserver'].update(host=host, port=port, advertised_host=host, advertised_port=port)
     host, port = arguments.tendermint
     config['tendermint'].update(host=host, port=port)
+    # BigchainDB's list ends at 0.31.5, which has the same ABCI. Replacing the list also rejects an outdated binary.
+    bigchaindb.version.__tm_supported_versions__[:] = [TENDERMINT_VERSION]
     config['CONFIGURED'] = True
     # By this BigchainDB looks for the block of a transaction; it makes at each start what is missing.
     INDEXES['blocks'].append(('transactions', {'name': 'transactions', 'background': True}))
     if arguments.text_search == 'off':
         for collection in ('assets', 'metadata'):
             INDEXES[collection] = [index for index in INDEXES[collection] if index[1]['name'] != 'text']
+
+
+def with_health_route(add_routes, tendermint):
+    """Adds GET /api/v1/health. BigchainDB's own GET routes never contact Tendermint, so they succeed without it."""
+
+    def health():
+        try:
+            request('http://%s:%d/health' % tendermint, timeout=HEALTH_TIMEOUT_SECONDS)
+        except NodeError as error:
+            logging.getLogger('countersign').warning('Tendermint does not respond: %s', error)
+            return {'status': 503, 'message': "Tendermint does not respond; check the node's log"}, 503
+        return {'status': 200, 'message': 'Tendermint responds'}
+
+    def add_all_routes(application):
+        add_routes(application)
+        application.add_url_rule('/api/v1/health', view_func=health)
+
+    return add_all_routes
 
 
 def one_per_process(builder, **_):
@@ -162,6 +189,7 @@ def main():
     logging.basicConfig(level=arguments.log_level, format='%(asctime)s %(levelname)s %(name)s: %(message)s')
     configure(arguments)
     bigchaindb.utils.pool = one_per_process
+    server.add_routes = with_health_route(server.add_routes, arguments.tendermint)
     websocket_server.start = serve_events
     websocket_server.Dispatcher.publish = publish
     guarded_app = guarded(bigchaindb.start.App, Transaction.validate_id, FAULTS_OF_THE_NODE)

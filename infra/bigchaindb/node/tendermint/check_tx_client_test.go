@@ -123,15 +123,15 @@ func connect(t *testing.T, creator proxy.ClientCreator) proxy.AppConnMempool {
 	return proxy.NewAppConnMempool(client)
 }
 
-func newMempool(connection proxy.AppConnMempool) *mempool.Mempool {
-	return mempool.NewMempool(config.DefaultMempoolConfig(), connection, 0)
+func newMempool(connection proxy.AppConnMempool) mempool.Mempool {
+	return mempool.NewCListMempool(config.DefaultMempoolConfig(), connection, 0)
 }
 
-func commit(t *testing.T, pool *mempool.Mempool, height int64, tx types.Tx) {
+func commit(t *testing.T, pool mempool.Mempool, height int64, tx types.Tx) {
 	pool.Lock()
 	defer pool.Unlock()
 	require(t, pool.FlushAppConn())
-	require(t, pool.Update(height, types.Txs{tx}, nil, nil))
+	require(t, pool.Update(height, types.Txs{tx}, []*abci.ResponseDeliverTx{{}}, nil, nil))
 }
 
 func require(t *testing.T, err error) {

@@ -2,7 +2,7 @@ module countersign.health/tendermint
 
 go 1.21
 
-require github.com/tendermint/tendermint v0.31.5
+require github.com/tendermint/tendermint v0.31.12
 
 require (
 	github.com/BurntSushi/toml v1.6.0 // indirect

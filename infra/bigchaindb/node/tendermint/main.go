@@ -1,4 +1,4 @@
-// Command tendermint is Tendermint 0.31.5 with one patch, which check_tx_client.go describes. It has the same commands
+// Command tendermint is Tendermint 0.31.12 with one patch, which check_tx_client.go describes. It has the same commands
 // and options as the published program.
 package main
 

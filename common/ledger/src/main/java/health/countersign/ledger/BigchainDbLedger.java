@@ -30,6 +30,7 @@ public final class BigchainDbLedger implements Ledger {
     private static final JsonLimits RESPONSE_LIMITS = JsonLimits.ofBytes(BigchainDbFailoverClient.MAX_RESPONSE_BYTES);
     private static final String TRANSACTIONS = "/api/v1/transactions";
     private static final String BLOCKS = "/api/v1/blocks";
+    private static final String HEALTH = "/api/v1/health";
 
     private final Vertx vertx;
     private final BigchainDbFailoverClient nodes;
@@ -75,6 +76,22 @@ public final class BigchainDbLedger implements Ledger {
     @Override
     public Future<Subscription> follow(Consumer<Committed> onCommitted, Runnable onReconnected) {
         return stream.follow(onCommitted, onReconnected);
+    }
+
+    /**
+     * Checks that a ledger node's Tendermint and database both respond, and fails over to a standby node if necessary.
+     * The future fails with {@link LedgerUnavailable} if no node passes. The embedded node and the nodes of releases up
+     * to 0.4.0 have no health route, so only their database is checked.
+     *
+     * @param transactionId any transaction to look up in the database; it need not exist
+     */
+    public Future<Void> checkHealth(String transactionId) {
+        return nodes.get(HEALTH)
+                .recover(failure -> Future.failedFuture(new LedgerUnavailable(
+                        "every ledger node is unreachable or has no working Tendermint; check the nodes' logs",
+                        failure)))
+                .compose(healthyOrNotFound -> heights(transactionId))
+                .mapEmpty();
     }
 
     /** Returns the software name that the ledger node in use reports, or empty if the node reports none. */

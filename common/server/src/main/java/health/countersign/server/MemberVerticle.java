@@ -195,7 +195,7 @@ public final class MemberVerticle extends VerticleBase {
                 .addOptional(
                         "ledger",
                         "The ledger is unavailable.",
-                        () -> ledger.heights(first).compose(v -> member.verifyLedgerContinuity()))
+                        () -> ledger.checkHealth(first).compose(v -> member.verifyLedgerContinuity()))
                 .addOptional(
                         "membership",
                         "This service cannot sign: its organization is not a consortium member, its keys"

@@ -19,15 +19,20 @@ public final class BigchainDbNetwork {
     private static final String STATE_FILE = "network.properties";
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
 
+    private final NodePrograms programs;
     private final List<BigchainDbNode> nodes;
 
-    private BigchainDbNetwork(List<BigchainDbNode> nodes) {
-        this.nodes = List.copyOf(nodes);
+    private BigchainDbNetwork(NetworkSettings settings, NodePrograms programs) {
+        this.programs = programs;
+        this.nodes = indexes(settings)
+                .mapToObj(node -> BigchainDbNode.open(settings.node(node), programs))
+                .toList();
     }
 
     /**
      * Starts the network and waits until every node responds. The network is created first if its directory contains
-     * none. Processes that are already running are reused.
+     * none. Processes that are already running are reused, unless the network was last started with other programs,
+     * such as those of an earlier release. In that case, the nodes are restarted one at a time.
      *
      * @param progress receives one line for each step
      * @throws IllegalArgumentException if the directory contains a network of a different size
@@ -42,7 +47,25 @@ public final class BigchainDbNetwork {
                                     + " use the existing number or another directory")
                             .formatted(settings.directory(), network.nodes.size(), settings.validators()));
         }
+        if (!network.programs.equals(programs)) {
+            network = upgrade(settings, programs, progress);
+        }
         network.start(progress);
+        return network;
+    }
+
+    /** Saves the new programs last, so that the next start repeats an interrupted upgrade. */
+    private static BigchainDbNetwork upgrade(
+            NetworkSettings settings, NodePrograms programs, Consumer<String> progress) {
+        progress.accept("BigchainDB: switching the nodes to the programs of this release");
+        BigchainDbNetwork network = new BigchainDbNetwork(settings, programs);
+        for (BigchainDbNode node : network.nodes) {
+            if (!node.processes().isEmpty()) {
+                node.stop();
+                node.start();
+            }
+        }
+        saveState(settings, programs);
         return network;
     }
 
@@ -57,9 +80,7 @@ public final class BigchainDbNetwork {
         NodePrograms programs =
                 new NodePrograms(Path.of(state.getProperty("python")), Path.of(state.getProperty("tendermint")));
         NetworkSettings settings = NetworkSettings.of(home, Integer.parseInt(state.getProperty("validators")));
-        return Optional.of(new BigchainDbNetwork(indexes(settings)
-                .mapToObj(node -> BigchainDbNode.open(settings.node(node), programs))
-                .toList()));
+        return Optional.of(new BigchainDbNetwork(settings, programs));
     }
 
     private static BigchainDbNetwork create(NetworkSettings settings, NodePrograms programs) {
@@ -80,12 +101,16 @@ public final class BigchainDbNetwork {
             others.remove(i);
             nodes.get(i).configure(others);
         }
+        saveState(settings, programs);
+        return new BigchainDbNetwork(settings, programs);
+    }
+
+    private static void saveState(NetworkSettings settings, NodePrograms programs) {
         Properties state = new Properties();
         state.setProperty("validators", String.valueOf(settings.validators()));
         state.setProperty("python", programs.python().toString());
         state.setProperty("tendermint", programs.tendermint().toString());
         PropertyFile.write(settings.directory().resolve(STATE_FILE), state);
-        return new BigchainDbNetwork(nodes);
     }
 
     private static IntStream indexes(NetworkSettings settings) {

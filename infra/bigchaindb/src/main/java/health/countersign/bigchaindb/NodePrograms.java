@@ -80,7 +80,7 @@ public record NodePrograms(Path python, Path tendermint) {
         CommandRunner.run(home, toolchain.python().toString(), "-m", "venv", "venv");
         pip(home, programs, "-r", "build.lock");
         pip(home, programs, "--no-build-isolation", "-r", "requirements.lock");
-        progress.accept("Tendermint 0.31.5: building it from Go modules (first run only)");
+        progress.accept("Tendermint 0.31.12: building it from Go modules (first run only)");
         CommandRunner.run(
                 home.resolve("tendermint"),
                 Map.of("CGO_ENABLED", "0"),

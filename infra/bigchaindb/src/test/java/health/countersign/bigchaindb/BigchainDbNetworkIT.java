@@ -6,6 +6,8 @@ import health.countersign.processes.CommandRunner;
 import health.countersign.processes.DetachedProcess;
 import health.countersign.processes.LongRunning;
 import health.countersign.processes.TestPrerequisiteCheck;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +51,24 @@ class BigchainDbNetworkIT {
         found.stop();
         assertThat(started.node(0).processes()).isEmpty();
         assertThat(ReadinessProbe.listens(started.node(0).api().getPort())).isFalse();
+    }
+
+    @Test
+    void existingNetworkSwitchesToNewPrograms() throws IOException {
+        NetworkSettings settings = NetworkSettings.of(directory, 1);
+        Path outdated = Files.copy(programs.tendermint(), directory.resolve("outdated-tendermint"));
+        BigchainDbNetwork.start(settings, new NodePrograms(programs.python(), outdated), line -> {});
+
+        BigchainDbNetwork upgraded = BigchainDbNetwork.start(settings, programs, line -> {});
+
+        DetachedProcess tendermint =
+                DetachedProcess.find(upgraded.node(0).directory(), "tendermint").orElseThrow();
+        assertThat(ProcessHandle.of(tendermint.pid()).orElseThrow().info().command())
+                .contains(programs.tendermint().toRealPath().toString());
+        BigchainDbNetwork.start(settings, programs, line -> {});
+        assertThat(tendermint.isAlive())
+                .as("a further start reuses the process")
+                .isTrue();
     }
 
     /**

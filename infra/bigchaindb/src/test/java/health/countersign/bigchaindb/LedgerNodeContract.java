@@ -63,7 +63,7 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
     }
 
     @Override
-    protected final Ledger ledger() {
+    protected final BigchainDbLedger ledger() {
         return ledger;
     }
 
@@ -92,6 +92,14 @@ public abstract class LedgerNodeContract extends NodeResponsesContract {
 
     private BigchainDbLedger ledger(List<Node> nodes) {
         return new BigchainDbLedger(vertx, new BigchainDbSettings(nodes, BigchainDbSettings.DEFAULT_TIMEOUT));
+    }
+
+    @Test
+    void runningNodePassesHealthCheck() {
+        String unknown = wallet.create("never posted").id();
+
+        await().untilAsserted(
+                        () -> assertThat(outcome(ledger.checkHealth(unknown))).isEmpty());
     }
 
     @Test

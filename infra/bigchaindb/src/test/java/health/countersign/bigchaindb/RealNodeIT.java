@@ -91,6 +91,22 @@ class RealNodeIT extends LedgerNodeContract {
     }
 
     @Test
+    void healthCheckFailsWhileTendermintHangsAlthoughReadsSucceed() {
+        String id = new SingleKeyTransactionFactory().create("never posted").id();
+        DetachedProcess tendermint = DetachedProcess.find(node.network().node(0).directory(), "tendermint")
+                .orElseThrow();
+
+        tendermint.pause();
+
+        try {
+            assertThat(result(ledger().heights(id))).isEmpty();
+            assertThat(failure(ledger().checkHealth(id))).hasMessageContaining("no working Tendermint");
+        } finally {
+            tendermint.resume();
+        }
+    }
+
+    @Test
     void recoversFromCrashInMiddleOfCommit() {
         assertRecoversFromCrashAt(5);
     }
@@ -103,8 +119,8 @@ class RealNodeIT extends LedgerNodeContract {
     }
 
     /**
-     * Crashes Tendermint at the given step of its commit procedure, and asserts that the node recovers. The step is
-     * passed to Tendermint in an environment variable.
+     * Crashes Tendermint at the given step of its commit procedure, and asserts that the health check fails and that
+     * the node recovers. The step is passed to Tendermint in an environment variable.
      */
     private void assertRecoversFromCrashAt(int step) {
         BigchainDbNode single = node.network().node(0);
@@ -121,6 +137,7 @@ class RealNodeIT extends LedgerNodeContract {
 
         await().until(() ->
                 single.processes().stream().map(DetachedProcess::name).noneMatch("tendermint"::equals));
+        assertThat(failure(ledger().checkHealth(tx.id()))).hasMessageContaining("no working Tendermint");
         node.restore();
         awaitFound(tx.id());
         commit(wallet.transfer(tx, "it goes on"));

@@ -113,7 +113,7 @@ public final class ValidatorVerticle extends VerticleBase {
                         "ledger",
                         "The ledger is unavailable or is not committing transactions.",
                         () -> unknownSeconds() < LedgerWriter.alertThreshold().toSeconds()
-                                ? ledger.heights(firstLane).mapEmpty()
+                                ? ledger.checkHealth(firstLane)
                                 : Future.failedFuture("timed out waiting for the ledger to report whether a transaction"
                                         + " was committed"));
     }

@@ -32,7 +32,7 @@ public record LedgerNetwork(String chainId, Instant created, List<LedgerNode> no
     private static final int MAX_CHAIN_PREFIX_LENGTH = 41;
     private static final int CHAIN_SUFFIX_BYTES = 4;
 
-    /** The defaults of Tendermint 0.31.5 (types/params.go), which encodes 64-bit numbers as strings. */
+    /** The defaults of Tendermint 0.31 (types/params.go), which encodes 64-bit numbers as strings. */
     private static final Map<String, Object> CONSENSUS_PARAMETERS = Map.of(
             "block", Map.of("max_bytes", "22020096", "max_gas", "-1", "time_iota_ms", "1000"),
             "evidence", Map.of("max_age", "100000"),

@@ -18,7 +18,7 @@ import java.util.HexFormat;
 import java.util.Map;
 
 /**
- * A file with one Ed25519 private key, in the format of Tendermint 0.31.5. Tendermint derives the public key and the
+ * A file with one Ed25519 private key, in the format of Tendermint 0.31. Tendermint derives the public key and the
  * address from the private key, so the same format serves for the validator key and for the node key.
  */
 record TendermintKeyFile(Path file, Ed25519 ed25519) {

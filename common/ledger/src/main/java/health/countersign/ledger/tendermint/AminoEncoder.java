@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Writes Tendermint's Amino 0.14 encoding. As in Protocol Buffers 3, fields are in ascending order and are omitted if
- * zero or empty (Tendermint 0.31.5, spec/blockchain/encoding.md).
+ * zero or empty (Tendermint 0.31, spec/blockchain/encoding.md).
  */
 final class AminoEncoder {
     private static final int VARINT = 0;

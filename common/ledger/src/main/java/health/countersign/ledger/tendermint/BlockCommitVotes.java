@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The signed votes (precommits) with which the ledger's nodes finalized a block (Tendermint 0.31.5,
+ * The signed votes (precommits) with which the ledger's nodes finalized a block (Tendermint 0.31,
  * spec/blockchain/blockchain.md, Commit and Vote).
  *
  * @param round the consensus round in which the votes were cast

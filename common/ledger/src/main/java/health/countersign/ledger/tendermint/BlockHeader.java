@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A Tendermint block header. The block's hash is the Merkle root of the header's fields (Tendermint 0.31.5,
+ * A Tendermint block header. The block's hash is the Merkle root of the header's fields (Tendermint 0.31,
  * spec/blockchain/blockchain.md, Header).
  */
 public final class BlockHeader {

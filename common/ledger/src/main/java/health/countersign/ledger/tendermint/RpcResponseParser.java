@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Converts responses of Tendermint's RPC (0.31.5, rpc/core) to the proof format. The RPC encodes numbers as strings.
+ * Converts responses of Tendermint's RPC (0.31, rpc/core) to the proof format. The RPC encodes numbers as strings.
  */
 final class RpcResponseParser {
     private static final int ADDRESS_BYTES = 20;

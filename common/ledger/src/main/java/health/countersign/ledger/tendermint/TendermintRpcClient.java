@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * Client for the Tendermint RPC of one ledger node (version 0.31.5, port 26657). It supports only the calls that are
+ * Client for the Tendermint RPC of one ledger node (version 0.31, port 26657). It supports only the calls that are
  * needed to build commit proofs. Responses are parsed on worker threads.
  */
 public final class TendermintRpcClient {

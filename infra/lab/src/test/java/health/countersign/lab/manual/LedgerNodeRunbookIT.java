@@ -61,17 +61,8 @@ class LedgerNodeRunbookIT {
         lab = operator("lab");
         clinic = operator("clinic");
         List<NodeOperator> all = List.of(ward, lab, clinic);
-        for (NodeOperator each : all) {
-            each.run("node-prepare");
-            String copy = "nodes/%s/node.json".formatted(each.machine().get("ID"));
-            each.machine().send("data/ledger-node/node.json", ward.machine(), copy);
-        }
-        ward.run("network-draft");
-        for (NodeOperator each : all) {
-            ward.machine().send("network/genesis.json", each.machine(), "data/ledger-node/genesis.json");
-            ward.machine().send("network/peers.txt", each.machine(), "data/ledger-node/peers.txt");
-            each.setUp();
-        }
+        NodeOperator.draftNetwork(all);
+        all.forEach(NodeOperator::setUp);
         all.forEach(NodeOperator::awaitReady);
     }
 

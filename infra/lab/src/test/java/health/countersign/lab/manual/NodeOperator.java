@@ -110,6 +110,21 @@ final class NodeOperator {
         existing.forEach(other -> other.run("validators-add"));
     }
 
+    /** Follows "Create a new network" until each operator has a complete node directory. */
+    static void draftNetwork(List<NodeOperator> all) {
+        NodeOperator drafter = all.get(0);
+        for (NodeOperator each : all) {
+            each.run("node-prepare");
+            String copy = "nodes/%s/node.json".formatted(each.machine.get("ID"));
+            each.machine.send("data/ledger-node/node.json", drafter.machine, copy);
+        }
+        drafter.run("network-draft");
+        for (NodeOperator each : all) {
+            drafter.machine.send("network/genesis.json", each.machine, "data/ledger-node/genesis.json");
+            drafter.machine.send("network/peers.txt", each.machine, "data/ledger-node/peers.txt");
+        }
+    }
+
     /** Holds an election in which all given operators vote. */
     static void elect(List<NodeOperator> voters) {
         String election = voters.get(0).run("validators-propose");
