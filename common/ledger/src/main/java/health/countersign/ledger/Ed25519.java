@@ -77,7 +77,7 @@ public final class Ed25519 implements SignatureVerifier {
         byte[] publicKey = new byte[SEED_BYTES];
         org.bouncycastle.math.ec.rfc8032.Ed25519.generatePublicKey(seed, 0, publicKey, 0);
         PrivateKey key = privateKey(seed);
-        return new SigningKey(PublicKey.of(publicKey), new SignatureInstancePool(() -> {
+        return new LocalSigningKey(PublicKey.of(publicKey), new SignatureInstancePool(() -> {
             java.security.Signature signature = signature();
             signature.initSign(key);
             return signature;

@@ -1,31 +1,26 @@
 package health.countersign.ledger;
 
+import java.util.List;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Signature;
 
-/** An Ed25519 private key that can sign but never exposes its key material. Thread-safe. */
-public final class SigningKey {
-    private final PublicKey publicKey;
-    private final SignatureInstancePool signatures;
+/**
+ * An Ed25519 private key that can sign but never exposes its key material. Thread-safe.
+ *
+ * <p>The key can be in a remote key service. Signing can therefore block or fail temporarily, and must not run on an
+ * event loop.
+ */
+public interface SigningKey {
+    PublicKey publicKey();
 
-    SigningKey(PublicKey publicKey, SignatureInstancePool signatures) {
-        this.publicKey = publicKey;
-        this.signatures = signatures;
+    /** Returns a signature that is valid for {@link #publicKey}. Callers need not verify it. */
+    Signature sign(byte[] message);
+
+    /** Signs each message, and returns the signatures in the same order. A remote key needs only one request. */
+    default List<Signature> signAll(List<byte[]> messages) {
+        return messages.stream().map(this::sign).toList();
     }
 
-    public PublicKey publicKey() {
-        return publicKey;
-    }
-
-    public Signature sign(byte[] message) {
-        return Signature.of(signatures.execute(signature -> {
-            signature.update(message);
-            return signature.sign();
-        }));
-    }
-
-    @Override
-    public String toString() {
-        return "the private key of " + publicKey;
-    }
+    /** Fails as {@link #sign} would if the key cannot sign now. */
+    default void requireAvailable() {}
 }

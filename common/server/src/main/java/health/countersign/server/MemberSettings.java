@@ -1,5 +1,7 @@
 package health.countersign.server;
 
+import java.util.Optional;
+import health.countersign.consortium.vault.VaultSettings;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.FhirSettings;
 import health.countersign.ledger.BigchainDbSettings;
@@ -25,7 +27,7 @@ import java.util.stream.IntStream;
  *
  * @param organization the id of this member in the consortium
  * @param consortium the file with the signed consortium document and its lanes
- * @param keys the directory with the organization's private keys
+ * @param keySource the location of the organization's private keys
  * @param store the database of the organization's read model
  * @param ledger the organization's ledger nodes
  * @param fhir the settings of the FHIR API
@@ -36,7 +38,7 @@ public record MemberSettings(
         @Inline ProcessSettings process,
         OrganizationId organization,
         Path consortium,
-        Path keys,
+        @Inline KeySource keySource,
         ReadModelDatabaseSettings store,
         HttpSettings http,
         AuthSettings auth,
@@ -50,6 +52,19 @@ public record MemberSettings(
     public MemberSettings {
         rules = Map.copyOf(rules);
         RuleSettings.of(rules);
+    }
+
+    /**
+     * The location of an organization's private keys.
+     *
+     * @param keys the directory with the key files
+     * @param vault the key service, which is required if a key file refers to it
+     */
+    public record KeySource(Path keys, Optional<VaultSettings> vault) {}
+
+    /** Returns the directory with the organization's key files. */
+    public Path keys() {
+        return keySource.keys();
     }
 
     /** Parses and returns the thresholds and severities that are configured for the review rules. */

@@ -1,5 +1,6 @@
 package health.countersign.server;
 
+import health.countersign.consortium.keys.KeyRing;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
@@ -62,6 +63,7 @@ public final class MemberVerticle extends VerticleBase {
     private final VerticleDependencies platform;
     private final RuleSet rules;
     private Tracer tracer = Tracer.OFF;
+    private ServiceKeys keys;
     private Database database;
     private EventLog log;
     private BigchainDbLedger ledger;
@@ -83,7 +85,9 @@ public final class MemberVerticle extends VerticleBase {
      */
     @Override
     public Future<?> start() {
-        return vertx.executeBlocking(this::open)
+        return vertx.executeBlocking(() -> keys = new ServiceKeys(vertx, settings.keySource(), platform.metrics()))
+                .compose(ServiceKeys::load)
+                .compose(ring -> vertx.executeBlocking(() -> open(ring)))
                 .compose(self -> Authenticator.open(vertx, settings.auth(), platform.clock())
                         .compose(authenticator -> CdsClientAuthenticator.open(
                                         vertx,
@@ -143,12 +147,12 @@ public final class MemberVerticle extends VerticleBase {
         return server.actualPort();
     }
 
-    private LocalMember open() throws Exception {
+    private LocalMember open(KeyRing ring) throws Exception {
         Ed25519 ed25519 = Ed25519.preferred();
         LOG.atInfo()
                 .addKeyValue("organization", settings.organization())
                 .addKeyValue("ed25519", ed25519.provider())
-                .log("loading the organization's keys");
+                .log("loaded the organization's keys");
         if (settings.auth().privacy() == PrivacyMode.LEGACY) {
             LOG.atWarn()
                     .log("the strict privacy rules for emergency access, citations and security labels are off;"
@@ -156,11 +160,12 @@ public final class MemberVerticle extends VerticleBase {
         }
         LocalMember self = new LocalMember(
                 settings.organization(),
-                new KeyDirectory(settings.keys(), ed25519).ring(),
+                ring,
                 ConsortiumFile.read(settings.consortium(), ed25519),
                 ed25519,
                 rules.deadlines());
-        database = Database.open(settings.store(), settings.http().timeout());
+        database = Database.open(settings.store(), settings.http().timeout(), keys.cipher());
+        keys.addHealthCheck(platform.health(), self);
         platform.health()
                 .addRequired(STORE, "The database is unavailable.", this::pingDatabase)
                 .addOptional(
@@ -204,7 +209,7 @@ public final class MemberVerticle extends VerticleBase {
                                 .compose(problem ->
                                         problem.map(Future::<Void>failedFuture).orElseGet(Future::succeededFuture)));
 
-        member = new MemberServiceRuntime(vertx, self, rules, dependencies(), tracer);
+        member = new MemberServiceRuntime(vertx, self, rules, dependencies(self), tracer);
         report(member.missingData());
         return member;
     }
@@ -216,7 +221,7 @@ public final class MemberVerticle extends VerticleBase {
                 .register(platform.metrics());
     }
 
-    private MemberServiceRuntime.Dependencies dependencies() {
+    private MemberServiceRuntime.Dependencies dependencies(LocalMember self) {
         return new MemberServiceRuntime.Dependencies(
                 database,
                 log,
@@ -228,7 +233,7 @@ public final class MemberVerticle extends VerticleBase {
                 settings.auth().privacy(),
                 new InstallationReporters(
                         new CertificateExpiryReporter(settings.http(), settings.kafka()),
-                        new SecurityReporter(settings, ledger::software)::report),
+                        new SecurityReporter(settings, ledger::software, () -> keys.custody(self))::report),
                 settings.store().effectiveAttachments(),
                 settings.auth().gateway(),
                 platform.health()::outages);
@@ -277,6 +282,9 @@ public final class MemberVerticle extends VerticleBase {
         }
         if (database != null) {
             database.close();
+        }
+        if (keys != null) {
+            keys.close();
         }
         return null;
     }

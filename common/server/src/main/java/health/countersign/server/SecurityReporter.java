@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * Checks the settings with which a member service is running for choices that are unsafe in production.
  *
  * @param ledgerSoftware asks the ledger node for the name of its software
+ * @param keyCustody inspects the organization's key files
  */
-record SecurityReporter(MemberSettings settings, Supplier<Future<Optional<String>>> ledgerSoftware) {
+record SecurityReporter(MemberSettings settings, Supplier<Future<Optional<String>>> ledgerSoftware, Supplier<Future<KeyCustody>> keyCustody) {
     private static final long LEDGER_TIMEOUT_SECONDS = 5;
 
     /** Runs all checks. The future also succeeds while the ledger is unavailable. */
@@ -27,15 +28,15 @@ record SecurityReporter(MemberSettings settings, Supplier<Future<Optional<String
                 .get()
                 .timeout(LEDGER_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .otherwise(Optional.empty())
-                .map(software -> List.of(
+                .compose(software -> keyCustody.get().map(custody -> List.of(
                         privacy(),
                         tls.api(),
                         tls.kafka(),
                         tls.database(),
                         tls.outbound(),
                         issuer(),
-                        keys(),
-                        ledger(software)));
+                        keys(custody),
+                        ledger(software))));
     }
 
     private SecurityCheck privacy() {
@@ -76,11 +77,16 @@ record SecurityReporter(MemberSettings settings, Supplier<Future<Optional<String
                         || issuer.organizations().contains(settings.organization()));
     }
 
-    private static SecurityCheck keys() {
-        return SecurityCheck.unsafe(
-                "keys",
-                "The organization's private keys are files that an administrator can copy. Restrict and audit access"
-                        + " to the directory in the setting 'keys'.");
+    private static SecurityCheck keys(KeyCustody custody) {
+        return switch (custody) {
+            case FILES -> SecurityCheck.unsafe("keys",
+                "The organization's private keys are files that an administrator can copy. Rotate them into a"
+                        + " key service with 'consortium amend --new-keys --vault'.");
+            case SIGNING_ONLY -> SecurityCheck.unsafe("keys",
+                "The signing keys are in a key service, but an administrator can copy decryption keys from the"
+                        + " key files or the database. Run 'keys protect'.");
+            case KEY_SERVICE -> SecurityCheck.ok("keys", "A key service holds the signing keys and protects the decryption keys.");
+        };
     }
 
     private static SecurityCheck ledger(Optional<String> software) {

@@ -42,6 +42,16 @@ class SecurityReporterTest {
     @TempDir
     private Path folder;
 
+    private KeyCustody custody = KeyCustody.FILES;
+
+    @Test
+    void keysAreSafeOnlyIfTheKeyServiceProtectsAllOfThem() throws IOException {
+        custody = KeyCustody.SIGNING_ONLY;
+        assertThat(findings(PRODUCTION, BIGCHAINDB)).containsExactly("unsafe keys");
+        custody = KeyCustody.KEY_SERVICE;
+        assertThat(findings(PRODUCTION, BIGCHAINDB)).isEmpty();
+    }
+
     @Test
     void reportsOnlyTheKeyFilesOfAProductionInstallation() throws IOException {
         assertThat(findings(PRODUCTION, BIGCHAINDB)).containsExactly("unsafe keys");
@@ -95,7 +105,7 @@ class SecurityReporterTest {
     private List<String> findings(String yaml, Future<Optional<String>> software) throws IOException {
         Path file = Files.writeString(folder.resolve("settings.yaml"), yaml);
         MemberSettings settings = Settings.read(MemberSettings.class, Optional.of(file), Map.of());
-        return new SecurityReporter(settings, () -> software)
+        return new SecurityReporter(settings, () -> software, () -> Future.succeededFuture(custody))
                 .report().await().stream()
                         .filter(check -> !check.passed())
                         .map(check -> check.result() + " " + check.check())

@@ -1,5 +1,6 @@
 package health.countersign.store;
 
+import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.audit.MissingAuditLogCheck;
 import health.countersign.store.engine.DatabaseDialect;
 import health.countersign.store.engine.GroupCommitWriter;
@@ -47,17 +48,36 @@ public final class Database implements AutoCloseable {
      *     that a caller receives the lock error before it gives up.
      */
     public static Database open(ReadModelDatabaseSettings settings, Duration timeout) throws IOException, SQLException {
+        return open(settings, timeout, KeyCipher.NONE);
+    }
+
+    /**
+     * Opens a database whose secret keys are encrypted with the given cipher. Any plain keys are encrypted first, and
+     * their old values are scrubbed.
+     *
+     * @throws StoreException if the database needs another data key
+     */
+    public static Database open(ReadModelDatabaseSettings settings, Duration timeout, KeyCipher keyCipher) throws IOException, SQLException {
         Duration lockTimeout = timeout.dividedBy(2);
         MissingAuditLogCheck.StoreState storeState = MissingAuditLogCheck.inspect(settings, lockTimeout);
         DatabaseDialect engine = settings.sqlite().isPresent()
-                ? SqliteEngine.open(settings.sqlite().get(), lockTimeout)
-                : PostgresEngine.open(settings.postgres().orElseThrow(), lockTimeout);
+                ? SqliteEngine.open(settings.sqlite().get(), lockTimeout, keyCipher)
+                : PostgresEngine.open(settings.postgres().orElseThrow(), lockTimeout, keyCipher);
         try {
             String generation = new StoreUpgrader(engine).run(storeState, settings.allowsNewAuditLog());
             return new Database(engine, new GroupCommitWriter(engine), generation);
         } catch (IOException | SQLException | RuntimeException e) {
             engine.close();
             throw e;
+        }
+    }
+
+    /** Encrypts the plain keys in the database of a stopped service, and scrubs their old values. */
+    public static void encryptKeys(ReadModelDatabaseSettings settings, KeyCipher keyCipher) throws IOException {
+        try {
+            open(settings, DEFAULT_TIMEOUT, keyCipher).close();
+        } catch (SQLException e) {
+            throw new StoreException("cannot open the database: " + e.getMessage(), e);
         }
     }
 

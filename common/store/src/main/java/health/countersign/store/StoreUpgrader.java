@@ -1,5 +1,8 @@
 package health.countersign.store;
 
+import java.util.List;
+import java.util.Collections;
+import health.countersign.store.engine.KeyColumn;
 import health.countersign.store.audit.LegacyAuditLogMigration;
 import health.countersign.store.audit.MissingAuditLogCheck;
 import health.countersign.store.engine.DatabaseDialect;
@@ -32,6 +35,9 @@ record StoreUpgrader(DatabaseDialect engine) {
             next = inTransaction(session -> new LegacyAuditLogMigration(session).migrate(after));
         }
         engine.migrate();
+        if (inTransaction(session -> new KeyEncryptionMigration(session).begin())) {
+            encryptKeys();
+        }
         // Add unindexed Patients to the patient index. This runs at every start, because a replica that runs an earlier
         // release may have stored Patients without indexing them.
         boolean more = true;
@@ -51,6 +57,24 @@ record StoreUpgrader(DatabaseDialect engine) {
             }
             return meta.get(GENERATION).orElseThrow();
         });
+    }
+
+    /** Runs at every start, because a replica that lacked the data key may have stored plain keys. */
+    private void encryptKeys() {
+        for (KeyColumn column : KeyColumn.values()) {
+            Optional<List<String>> next = Optional.of(Collections.nCopies(column.primaryKey().size(), ""));
+            while (next.isPresent()) {
+                List<String> after = next.get();
+                next = inTransaction(session -> new KeyEncryptionMigration(session).encryptPage(column, after));
+            }
+        }
+        if (inTransaction(session -> new KeyEncryptionMigration(session).needsScrub())) {
+            engine.scrub();
+            inTransaction(session -> {
+                new KeyEncryptionMigration(session).markScrubbed();
+                return null;
+            });
+        }
     }
 
     private <T> T inTransaction(Function<SqlSession, T> work) {

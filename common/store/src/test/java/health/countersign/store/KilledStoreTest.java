@@ -1,5 +1,6 @@
 package health.countersign.store;
 
+import health.countersign.store.engine.KeyCipher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -133,7 +134,7 @@ class KilledStoreTest {
     void nextWriterReplaysJournalOfKilledProcess() throws Exception {
         ReadModelDatabaseSettings.File file = settings(storeDirectory).sqlite().orElseThrow();
         count(database, "a");
-        SqliteEngine killed = SqliteEngine.open(file, TIMEOUT);
+        SqliteEngine killed = SqliteEngine.open(file, TIMEOUT, KeyCipher.NONE);
         killed.begin(killed.writer());
         killed.writer().update(ADD, "a");
         killed.writer().update(ADD, "b");

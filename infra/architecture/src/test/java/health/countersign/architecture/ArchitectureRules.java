@@ -350,15 +350,16 @@ final class ArchitectureRules {
     }
 
     /**
-     * Matches the classes that must not make blocking calls, which is every class except three. The exceptions are
-     * {@code Database} and two classes that run on Kafka's threads. These three may block, because their blocking code
-     * never runs on an event loop.
+     * Matches the classes that must not make blocking calls, which is every class except four. The exceptions are
+     * {@code Database}, {@code VaultConnection} and two classes that run on Kafka's threads. These four may block,
+     * because their blocking code never runs on an event loop.
      */
     private static DescribedPredicate<JavaClass> mustNotBlock() {
         Set<String> blocking = Set.of(
                 ROOT_PACKAGE + "platform.log.EventConsumer$RebalanceListener",
                 ROOT_PACKAGE + "validator.stream.LocalStateFreshnessCheck",
-                ROOT_PACKAGE + "store.Database");
+                ROOT_PACKAGE + "consortium.vault.VaultConnection",
+ ROOT_PACKAGE + "store.Database");
         return describe("must not block", type -> !blocking.contains(type.getName()));
     }
 

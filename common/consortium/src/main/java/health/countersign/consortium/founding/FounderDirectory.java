@@ -1,5 +1,6 @@
 package health.countersign.consortium.founding;
 
+import health.countersign.consortium.vault.TransitClient;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
@@ -23,9 +24,16 @@ import org.apache.commons.io.function.IOSupplier;
 /**
  * The directory in which one founding organization stores its keys and the consortium files. It contains no other
  * organization's private keys.
+ *
+ * @param transit the key service that holds the founder's keys, if any
  */
-public record FounderDirectory(Path directory, Ed25519 ed25519) {
+public record FounderDirectory(Path directory, Ed25519 ed25519, Optional<TransitClient> transit) {
     private static final String MEMBER_SUFFIX = ".member.json";
+
+    /** Opens a directory without a key service. */
+    public FounderDirectory(Path directory, Ed25519 ed25519) {
+        this(directory, ed25519, Optional.empty());
+    }
 
     /** Prepares an organization that runs no ledger node. */
     public Path prepare(PlannedFoundingMember founder, URI service, Path offline, IOSupplier<Object> tokenKeys)
@@ -66,8 +74,8 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
         Optional<LedgerNode> node = nodeAddress.isPresent()
                 ? Optional.of(ledgerNode().prepare(founder.id().value(), nodeAddress.get()))
                 : Optional.empty();
-        KeyDirectory keys = layout().keys(founder.id());
-        Organization.Keys publicKeys = before.isPresent() ? before.get().keys() : generate(keys, offline);
+        KeyDirectory keys = keys(founder.id());
+        Organization.Keys publicKeys = before.isPresent() ? reuse(keys, before.get()) : generate(keys, offline);
         Path file = directory.resolve(founder.id() + MEMBER_SUFFIX);
         MemberFile.signed(
                         new Organization(founder.id(), founder.name(), founder.roles(), publicKeys),
@@ -99,6 +107,14 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
                                     + " that directory")
                             .formatted(directory, MEMBER_SUFFIX));
         }
+    }
+
+    private Organization.Keys reuse(KeyDirectory keys, Organization prepared) throws IOException {
+        if (transit.isPresent() && !keys.signsInKeyService(prepared.keys())) {
+            throw new FoundingException(directory + " already contains key files, which cannot move into a key service;"
+                    + " choose another directory, or omit --vault");
+        }
+        return prepared.keys();
     }
 
     private Organization.Keys generate(KeyDirectory keys, Path offline) throws IOException {
@@ -170,7 +186,7 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
                 .map(file::merge)
                 .orElse(file);
         FoundingDraftFile signed = new FoundingDraftFile(
-                all.members(), all.draft().signedBy(self, layout().keys(self).read()), all.genesisTime());
+                all.members(), all.draft().signedBy(self, keys(self).read()), all.genesisTime());
         signed.write(foundingFile(), ed25519);
         return signed;
     }
@@ -219,6 +235,10 @@ public record FounderDirectory(Path directory, Ed25519 ed25519) {
                 .orElseThrow(() ->
                         new FoundingException("%s contains no organization keys; create them with 'consortium prepare'"
                                 .formatted(directory)));
+    }
+
+    private KeyDirectory keys(OrganizationId organization) {
+        return new KeyDirectory(layout().keys(organization).directory(), ed25519, transit);
     }
 
     private LocalConsortiumCreator layout() {

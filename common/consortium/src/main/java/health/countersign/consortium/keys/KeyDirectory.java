@@ -1,5 +1,11 @@
 package health.countersign.consortium.keys;
 
+import java.util.Arrays;
+import org.apache.commons.io.function.IOConsumer;
+import java.util.Collections;
+import health.countersign.consortium.vault.TransitKey;
+import health.countersign.consortium.vault.TransitClient;
+import health.countersign.consortium.vault.KeyServiceException;
 import health.countersign.domain.Base64Url;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.MalformedException;
@@ -34,8 +40,10 @@ import java.util.stream.Stream;
  * <p>Each original key has its own file. Key rotation appends the new keys to one additional file, and does not delete
  * the old keys. Only wrapping keys can be destroyed. The organization uses wrapping keys to decrypt the section keys
  * that it receives.
+ *
+ * @param transit the key service, if any. It holds all new keys except recovery keys, and the files only refer to them.
  */
-public record KeyDirectory(Path directory, Ed25519 ed25519) {
+public record KeyDirectory(Path directory, Ed25519 ed25519, Optional<TransitClient> transit) {
     /** The purpose of a key. Each purpose has its own key and file. */
     public enum KeyPurpose {
         APPROVAL,
@@ -43,11 +51,11 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         RECOVERY,
         WRAPPING;
 
-        private String wire() {
+        String wire() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        private String algorithm() {
+        String algorithm() {
             return this == WRAPPING ? "X25519" : "Ed25519";
         }
     }
@@ -64,6 +72,11 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
      */
     private static final Map<String, Object> DESTROYED = Map.of("v", 1L, "use", "wrapping", "destroyed", true);
 
+    /** Opens a directory without a key service. */
+    public KeyDirectory(Path directory, Ed25519 ed25519) {
+        this(directory, ed25519, Optional.empty());
+    }
+
     /**
      * Generates the approval, seal, recovery and wrapping keys. The recovery key is written to a separate directory,
      * which should then be taken offline.
@@ -72,18 +85,32 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
      */
     public Organization.Keys generate(Path offline) throws IOException {
         KeyDirectory recovery = new KeyDirectory(offline, ed25519);
+        DatabaseKeyFile database = new DatabaseKeyFile(this);
         requireAbsent(
                 file(KeyPurpose.APPROVAL),
                 file(KeyPurpose.SEAL),
                 recovery.file(KeyPurpose.RECOVERY),
-                file(KeyPurpose.WRAPPING));
+                file(KeyPurpose.WRAPPING), database.path());
+        // Finish all requests to the key service first, so that a failure leaves no incomplete set of files.
+        Map<KeyPurpose, StoredKey> keys = create(WORKING);
+        Optional<byte[]> dataKey = transit.map(client -> database.generate());
+        StoredKey recoveryKey = recovery.create(KeyPurpose.RECOVERY);
         OwnerOnlyFileWriter.createDirectory(directory);
         OwnerOnlyFileWriter.createDirectory(offline);
+        for (KeyPurpose purpose : WORKING) {
+            write(purpose, keys.get(purpose));
+        }
+        recovery.write(KeyPurpose.RECOVERY, recoveryKey);
+        IOConsumer.forEach(dataKey.stream(), database::write);
+        return publicKeys(keys, recoveryKey);
+    }
+
+    private static Organization.Keys publicKeys(Map<KeyPurpose, StoredKey> working, StoredKey recovery) {
         return new Organization.Keys(
-                generate(KeyPurpose.APPROVAL),
-                generate(KeyPurpose.SEAL),
-                recovery.generate(KeyPurpose.RECOVERY),
-                generate(KeyPurpose.WRAPPING));
+                working.get(KeyPurpose.APPROVAL).publicKey(),
+                working.get(KeyPurpose.SEAL).publicKey(),
+                recovery.publicKey(),
+                working.get(KeyPurpose.WRAPPING).publicKey());
     }
 
     /**
@@ -93,7 +120,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
      * @throws MalformedException if a key file is malformed or accessible to other users
      */
     public OnlinePrivateKeys read() throws IOException {
-        List<OnlinePrivateKeys> all = workingKeys();
+        List<OnlinePrivateKeys> all = new KeyLoader(this).load();
         return all.get(all.size() - 1);
     }
 
@@ -107,14 +134,15 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         OwnerOnlyFileWriter.createDirectory(offline);
         for (KeyPurpose purpose : WORKING) {
             if (Files.notExists(file(purpose))) {
-                generate(purpose);
+                write(purpose, create(purpose));
             }
         }
-        PublicKey recovery = new KeyDirectory(offline, ed25519)
-                .addGeneration(List.of(KeyPurpose.RECOVERY))
-                .get(0);
-        List<PublicKey> keys = addGeneration(WORKING);
-        return new Organization.Keys(keys.get(0), keys.get(1), recovery, keys.get(2));
+        KeyDirectory recovery = new KeyDirectory(offline, ed25519);
+        Map<KeyPurpose, StoredKey> keys = create(WORKING);
+        StoredKey recoveryKey = recovery.create(KeyPurpose.RECOVERY);
+        recovery.addGeneration(Map.of(KeyPurpose.RECOVERY, recoveryKey));
+        addGeneration(keys);
+        return publicKeys(keys, recoveryKey);
     }
 
     /**
@@ -123,7 +151,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
      */
     public KeyRing ring() throws IOException {
         return new KeyRing(
-                this::workingKeys,
+                new KeyLoader(this)::load,
                 readRotated().stream().anyMatch(rotated -> rotated.containsKey(KeyPurpose.APPROVAL)));
     }
 
@@ -132,18 +160,10 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
      * key and a wrapping (decryption) key, and each key rotation adds a set. A set whose wrapping key is missing is
      * left out.
      */
-    private List<OnlinePrivateKeys> workingKeys() throws IOException {
-        List<OnlinePrivateKeys> all = new ArrayList<>();
-        for (Map<KeyPurpose, byte[]> secrets : generations()) {
-            if (secrets.keySet().containsAll(WORKING)) {
-                all.add(
-                        0,
-                        new OnlinePrivateKeys(
-                                ed25519.signingKey(secrets.get(KeyPurpose.APPROVAL)),
-                                ed25519.signingKey(secrets.get(KeyPurpose.SEAL)),
-                                PrivateWrappingKey.of(secrets.get(KeyPurpose.WRAPPING))));
-            }
-        }
+    List<Map<KeyPurpose, StoredKey>> workingGenerations() throws IOException {
+        List<Map<KeyPurpose, StoredKey>> all = new ArrayList<>(generations());
+        all.removeIf(generation -> !generation.keySet().containsAll(WORKING));
+        Collections.reverse(all);
         if (all.isEmpty()) {
             throw new MalformedException(
                     "",
@@ -153,28 +173,82 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         return List.copyOf(all);
     }
 
-    private List<Map<KeyPurpose, byte[]>> generations() throws IOException {
-        Map<KeyPurpose, byte[]> first = new EnumMap<>(KeyPurpose.class);
-        first.put(KeyPurpose.APPROVAL, secret(KeyPurpose.APPROVAL));
-        first.put(KeyPurpose.SEAL, secret(KeyPurpose.SEAL));
-        firstWrapping().ifPresent(secret -> first.put(KeyPurpose.WRAPPING, secret));
+    private List<Map<KeyPurpose, StoredKey>> generations() throws IOException {
+        Map<KeyPurpose, StoredKey> first = new EnumMap<>(KeyPurpose.class);
+        first.put(KeyPurpose.APPROVAL, original(KeyPurpose.APPROVAL));
+        first.put(KeyPurpose.SEAL, original(KeyPurpose.SEAL));
+        firstWrapping().ifPresent(key -> first.put(KeyPurpose.WRAPPING, key));
         return Stream.concat(Stream.of(first), readRotated().stream()).toList();
     }
 
-    private Optional<byte[]> firstWrapping() throws IOException {
-        return read(
+    private Optional<StoredKey> firstWrapping() throws IOException {
+        return parse(
                 file(KeyPurpose.WRAPPING),
-                tree -> DESTROYED.equals(tree) ? Optional.empty() : Optional.of(secret(KeyPurpose.WRAPPING, tree)));
+                tree -> DESTROYED.equals(tree) ? Optional.empty() : Optional.of(StoredKey.parse(KeyPurpose.WRAPPING, tree, ed25519)));
     }
 
     /** Returns the public half of each wrapping key (the key pair that decrypts wraps) in this directory. */
     public List<PublicKey> wrappingKeys() throws IOException {
-        return workingKeys().stream().map(keys -> keys.wrapping().publicKey()).toList();
+        return storedWrappingKeys().map(StoredKey::publicKey).toList();
+    }
+
+    private Stream<StoredKey> storedWrappingKeys() throws IOException {
+        return workingGenerations().stream().map(generation -> generation.get(KeyPurpose.WRAPPING));
+    }
+
+    /** Returns whether a file contains a wrapping key that the key service does not protect. */
+    public boolean hasPlainWrappingKeys() throws IOException {
+        return storedWrappingKeys().anyMatch(StoredKey.Plain.class::isInstance);
+    }
+
+    /** Returns whether the files show that both the approval key and the seal key are in a key service. */
+    public boolean signsInKeyService(Organization.Keys keys) throws IOException {
+        return generations().stream()
+                .flatMap(generation -> generation.values().stream())
+                .filter(StoredKey.Remote.class::isInstance)
+                .map(StoredKey::publicKey)
+                .toList()
+                .containsAll(List.of(keys.approval(), keys.seal()));
     }
 
     /**
-     * Destroys the given private wrapping (decryption) keys by overwriting and removing them. All other keys are
-     * preserved, even if the operation is interrupted.
+     * Creates the database's data key if there is none, encrypts all plain wrapping keys with the key service, and
+     * overwrites their old files. After an interruption, another call completes the work.
+     */
+    public void protect() throws IOException {
+        requireSameKeyService(List.of());
+        DatabaseKeyFile database = new DatabaseKeyFile(this);
+        if (database.read().isEmpty()) {
+            database.write(database.generate());
+        }
+        replaceWrappingKeys(
+                key -> Optional.of(key instanceof StoredKey.Plain plain ? plain.encrypt(requireTransit()) : key));
+    }
+
+    /** Detects a wrong server or mount, where a key would seem to be deleted already, or would be created in vain. */
+    private void requireSameKeyService(Collection<PublicKey> ignored) throws IOException {
+        List<TransitKey> keys = transitKeys(key -> !ignored.contains(key));
+        if (!keys.isEmpty() && keys.stream().noneMatch(requireTransit()::exists)) {
+            throw new KeyServiceException(
+                    "the key service lacks the keys that " + directory + " refers to; check 'vault.url' and 'vault.mount'");
+        }
+    }
+
+    private List<TransitKey> transitKeys(Predicate<PublicKey> wrappingKeys) throws IOException {
+        return storedWrappingKeys()
+                .filter(key -> key instanceof StoredKey.Encrypted && wrappingKeys.test(key.publicKey()))
+                .map(key -> ((StoredKey.Encrypted) key).key())
+                .toList();
+    }
+
+    TransitClient requireTransit() {
+        return transit.orElseThrow(() -> new KeyServiceException("the keys in " + directory + " need a key service:"
+                + " set 'vault.url' and 'vault.token-file' for the service, or pass --vault to the command"));
+    }
+
+    /**
+     * Destroys the given private wrapping (decryption) keys by overwriting and removing them, and deletes their
+     * transit keys. All other keys are preserved, even if the operation is interrupted.
      *
      * @param replaced the public halves of the wrapping keys to destroy
      * @throws IllegalArgumentException if no wrapping key would be left
@@ -184,18 +258,28 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
             throw new IllegalArgumentException(
                     "cannot destroy the organization's last remaining decryption (wrapping) key in " + directory);
         }
-        Predicate<byte[]> toDestroy = secret -> replaced.contains(publicKey(KeyPurpose.WRAPPING, secret));
-        List<Map<KeyPurpose, byte[]>> rotated = readRotated();
-        boolean changed = false;
-        for (Map<KeyPurpose, byte[]> secrets : rotated) {
-            changed |= secrets.entrySet()
-                    .removeIf(key -> key.getKey() == KeyPurpose.WRAPPING && toDestroy.test(key.getValue()));
+        // Delete the transit keys first. After an interruption, the files then still name the remaining ones.
+        for (TransitKey key : transitKeys(replaced::contains)) {
+            requireSameKeyService(replaced);
+            requireTransit().delete(key);
         }
-        if (changed) {
+        replaceWrappingKeys(key -> replaced.contains(key.publicKey()) ? Optional.empty() : Optional.of(key));
+    }
+
+    /** Replaces each wrapping key, or removes it if it has no replacement, and overwrites the old files. */
+    private void replaceWrappingKeys(Function<StoredKey, Optional<StoredKey>> replacement) throws IOException {
+        List<Map<KeyPurpose, StoredKey>> rotated = readRotated();
+        byte[] before = bytes(rotated);
+        rotated.forEach(generation -> generation.computeIfPresent(
+                KeyPurpose.WRAPPING, (purpose, key) -> replacement.apply(key).orElse(null)));
+        if (!Arrays.equals(before, bytes(rotated))) {
             SecureFileEraser.replace(directory.resolve(ROTATED_KEYS_FILE), bytes(rotated));
         }
-        if (firstWrapping().filter(toDestroy).isPresent()) {
-            SecureFileEraser.replace(file(KeyPurpose.WRAPPING), CanonicalJson.bytes(DESTROYED));
+        Optional<StoredKey> first = firstWrapping();
+        Optional<StoredKey> next = first.flatMap(replacement);
+        if (!next.equals(first)) {
+            Map<String, Object> tree = next.map(key -> key.tree(KeyPurpose.WRAPPING)).orElse(DESTROYED);
+            SecureFileEraser.replace(file(KeyPurpose.WRAPPING), CanonicalJson.bytes(tree));
         }
         SecureFileEraser.remove(directory.resolve(ROTATED_KEYS_FILE + SecureFileEraser.TEMP_SUFFIX));
     }
@@ -205,36 +289,23 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
      * directory that is stored offline contains them.
      */
     public List<SigningKey> recoveryKeys() throws IOException {
+        KeyLoader loader = new KeyLoader(this);
         List<SigningKey> keys = new ArrayList<>();
         if (Files.exists(file(KeyPurpose.RECOVERY))) {
-            keys.add(ed25519.signingKey(secret(KeyPurpose.RECOVERY)));
+            keys.add(loader.signingKey(original(KeyPurpose.RECOVERY)));
         }
         readRotated().stream()
                 .filter(rotated -> rotated.containsKey(KeyPurpose.RECOVERY))
-                .forEach(rotated -> keys.add(ed25519.signingKey(rotated.get(KeyPurpose.RECOVERY))));
+                .forEach(rotated -> keys.add(loader.signingKey(rotated.get(KeyPurpose.RECOVERY))));
         return keys;
     }
 
-    /**
-     * Returns the organization's original private key for the given purpose, as 32 bytes. Keys created by rotation are
-     * not considered.
-     */
-    public byte[] secret(KeyPurpose purpose) throws IOException {
-        return read(file(purpose), tree -> secret(purpose, tree));
+    /** Returns the organization's original key for the given purpose. Keys created by rotation are not considered. */
+    StoredKey original(KeyPurpose purpose) throws IOException {
+        return parse(file(purpose), tree -> StoredKey.parse(purpose, tree, ed25519));
     }
 
-    private byte[] secret(KeyPurpose purpose, Object tree) {
-        StrictObjectReader fields = StrictObjectReader.of(tree);
-        fields.constant("v", 1L);
-        fields.constant("use", purpose.wire());
-        fields.constant("algorithm", purpose.algorithm());
-        byte[] secret = fields.value("private", Base64Url::decode);
-        fields.constant("public", publicKey(purpose, secret).base64());
-        fields.end();
-        return secret;
-    }
-
-    private static <T> T read(Path file, Function<Object, T> reader) throws IOException {
+    static <T> T parse(Path file, Function<Object, T> reader) throws IOException {
         OwnerOnlyFileWriter.requirePrivate(file);
         try {
             return reader.apply(StrictJson.read(Files.readAllBytes(file), LIMITS));
@@ -243,30 +314,25 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         }
     }
 
-    private List<Map<KeyPurpose, byte[]>> readRotated() throws IOException {
+    private List<Map<KeyPurpose, StoredKey>> readRotated() throws IOException {
         Path file = directory.resolve(ROTATED_KEYS_FILE);
         return Files.notExists(file)
                 ? List.of()
-                : read(file, tree -> StrictObjectReader.of(tree).list("generations", this::generation));
+                : parse(file, tree -> StrictObjectReader.of(tree).list("generations", this::generation));
     }
 
-    private Map<KeyPurpose, byte[]> generation(Object tree) {
+    private Map<KeyPurpose, StoredKey> generation(Object tree) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
-        Map<KeyPurpose, byte[]> secrets = new EnumMap<>(KeyPurpose.class);
+        Map<KeyPurpose, StoredKey> keys = new EnumMap<>(KeyPurpose.class);
         Stream.of(KeyPurpose.values())
                 .filter(purpose -> fields.has(purpose.wire()))
-                .forEach(purpose -> secrets.put(purpose, secret(purpose, fields.raw(purpose.wire()))));
+                .forEach(purpose -> keys.put(purpose, StoredKey.parse(purpose, fields.raw(purpose.wire()), ed25519)));
         fields.end();
-        return secrets;
+        return keys;
     }
 
-    /**
-     * Generates a new key for each given purpose, and adds the keys to the file that holds the rotated keys. The file
-     * is replaced atomically.
-     */
-    private List<PublicKey> addGeneration(List<KeyPurpose> purposes) throws IOException {
-        Map<KeyPurpose, byte[]> fresh = new EnumMap<>(KeyPurpose.class);
-        purposes.forEach(purpose -> fresh.put(purpose, Ed25519.newSeed()));
+    /** Adds keys to the file that holds the rotated keys. The file is replaced atomically. */
+    private void addGeneration(Map<KeyPurpose, StoredKey> fresh) throws IOException {
         Path temporary = directory.resolve(ROTATED_KEYS_FILE + SecureFileEraser.TEMP_SUFFIX);
         SecureFileEraser.remove(temporary);
         OwnerOnlyFileWriter.write(
@@ -277,16 +343,13 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
                 directory.resolve(ROTATED_KEYS_FILE),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
-        return purposes.stream()
-                .map(purpose -> publicKey(purpose, fresh.get(purpose)))
-                .toList();
     }
 
-    private byte[] bytes(List<Map<KeyPurpose, byte[]>> rotated) {
+    private static byte[] bytes(List<Map<KeyPurpose, StoredKey>> rotated) {
         List<Object> generations = rotated.stream()
-                .<Object>map(secrets -> secrets.entrySet().stream()
+                .<Object>map(keys -> keys.entrySet().stream()
                         .collect(Collectors.toMap(
-                                each -> each.getKey().wire(), each -> tree(each.getKey(), each.getValue()))))
+                                each -> each.getKey().wire(), each -> each.getValue().tree(each.getKey()))))
                 .toList();
         return CanonicalJson.bytes(Map.of("generations", generations));
     }
@@ -303,28 +366,21 @@ public record KeyDirectory(Path directory, Ed25519 ed25519) {
         }
     }
 
-    private PublicKey generate(KeyPurpose purpose) throws IOException {
-        byte[] secret = Ed25519.newSeed();
-        OwnerOnlyFileWriter.write(file(purpose), CanonicalJson.bytes(tree(purpose, secret)));
-        return publicKey(purpose, secret);
+    private Map<KeyPurpose, StoredKey> create(List<KeyPurpose> purposes) {
+        return purposes.stream().collect(Collectors.toMap(purpose -> purpose, this::create));
     }
 
-    private Map<String, Object> tree(KeyPurpose purpose, byte[] secret) {
-        return Map.of(
-                "v", 1L,
-                "use", purpose.wire(),
-                "algorithm", purpose.algorithm(),
-                "private", Base64Url.encode(secret),
-                "public", publicKey(purpose, secret).base64());
-    }
-
-    private PublicKey publicKey(KeyPurpose purpose, byte[] secret) {
-        if (secret.length != 32) {
-            throw new MalformedException("/private", "a private key must be 32 bytes long");
+    private StoredKey create(KeyPurpose purpose) {
+        if (transit.isPresent() && purpose != KeyPurpose.WRAPPING) {
+            TransitKey key = transit.get().createSigningKey(purpose.wire());
+            return new StoredKey.Remote(transit.get().signingKey(key, ed25519).publicKey(), key);
         }
-        return purpose == KeyPurpose.WRAPPING
-                ? PrivateWrappingKey.of(secret).publicKey()
-                : ed25519.signingKey(secret).publicKey();
+        StoredKey.Plain plain = StoredKey.Plain.of(purpose, Ed25519.newSeed(), ed25519);
+        return transit.<StoredKey>map(plain::encrypt).orElse(plain);
+    }
+
+    private void write(KeyPurpose purpose, StoredKey key) throws IOException {
+        OwnerOnlyFileWriter.write(file(purpose), CanonicalJson.bytes(key.tree(purpose)));
     }
 
     private Path file(KeyPurpose purpose) {

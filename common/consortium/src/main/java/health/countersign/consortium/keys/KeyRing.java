@@ -1,5 +1,6 @@
 package health.countersign.consortium.keys;
 
+import health.countersign.consortium.vault.KeyServiceException;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Organization;
 import health.countersign.domain.Wrap;
@@ -68,10 +69,11 @@ public final class KeyRing {
                 .findFirst();
     }
 
+    /** An outage of the key service is passed on, so that callers retry and do not conclude that a key is missing. */
     private void reload() {
         try {
             generations = source.get();
-        } catch (IOException | MalformedException e) {
+        } catch (IOException | MalformedException | KeyServiceException e) {
             LOG.atWarn()
                     .addKeyValue("failure", e.getMessage())
                     .log("failed to reload the key files; continuing with the previously loaded keys");

@@ -1,5 +1,7 @@
 package health.countersign.consortium.keys;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ConsortiumVersion;
@@ -26,8 +28,21 @@ public record KeyWrapper(ConsortiumVersion consortium, OrganizationId id, Signin
 
     /** Encrypts a single key so that only the given reader can decrypt it. */
     public Wrap wrap(CardId card, Section section, Bytes secret, Wrap.Purpose purpose, Organization reader) {
+        return sign(List.of(encrypt(card, section, secret, purpose, reader))).get(0);
+    }
+
+    /** Signs the results of {@link #encrypt}. If the approval key is in a key service, this takes only one request. */
+    public List<Wrap> sign(List<Wrap> unsigned) {
+        List<Signature> signatures = approval.signAll(unsigned.stream().map(Wrap::signedBytes).toList());
+        return IntStream.range(0, unsigned.size())
+                .mapToObj(i -> PrivateWrappingKey.with(unsigned.get(i), unsigned.get(i).sealed(), signatures.get(i)))
+                .toList();
+    }
+
+    /** Creates a wrap that is not signed yet. */
+    public Wrap encrypt(CardId card, Section section, Bytes secret, Wrap.Purpose purpose, Organization reader) {
         byte[] key = secret.array();
         Wrap template = new Wrap(consortium, card, section, purpose, KeyId.of(key), reader.id(), EMPTY, id, UNSIGNED);
-        return PrivateWrappingKey.wrap(template, key, reader.keys().wrapping(), approval);
+        return PrivateWrappingKey.encrypt(template, key, reader.keys().wrapping());
     }
 }

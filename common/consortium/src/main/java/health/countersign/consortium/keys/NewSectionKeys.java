@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Newly generated keys of a section, with the wraps that deliver them to each of its readers. */
-public record NewSectionKeys(SectionKeySet keys, List<Wrap> wraps) {
+public record NewSectionKeys(SectionKeySet keys, List<Wrap> unsignedWraps) {
     public NewSectionKeys {
-        wraps = List.copyOf(wraps);
+        unsignedWraps = List.copyOf(unsignedWraps);
     }
 
     /**
@@ -33,7 +33,7 @@ public record NewSectionKeys(SectionKeySet keys, List<Wrap> wraps) {
         for (OrganizationId id : epoch.readers(section, parties)) {
             Organization reader = epoch.document().organization(id).orElseThrow();
             for (Wrap.Purpose purpose : Wrap.Purpose.ofSection()) {
-                wraps.add(author.wrap(card, section, keys, purpose, reader));
+                wraps.add(author.encrypt(card, section, keys.key(purpose), purpose, reader));
             }
         }
         return new NewSectionKeys(keys, wraps);

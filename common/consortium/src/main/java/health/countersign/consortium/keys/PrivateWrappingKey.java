@@ -18,7 +18,6 @@ import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
  * this organization.
  */
 public final class PrivateWrappingKey {
-    private static final Signature UNSIGNED = Signature.of(new byte[64]);
 
     private final PublicKey publicKey;
     private final AsymmetricCipherKeyPair pair;
@@ -53,13 +52,9 @@ public final class PrivateWrappingKey {
                 .filter(key -> key.length == 32 && KeyId.of(key).equals(wrap.key()));
     }
 
-    /**
-     * Encrypts a key for a reader and returns the signed wrap. The wrap's metadata, such as the key's purpose, is
-     * copied from {@code template}.
-     */
-    static Wrap wrap(Wrap template, byte[] key, PublicKey reader, SigningKey approval) {
-        Wrap unsigned = with(template, Bytes.of(Hpke.seal(reader, info(template), key)), UNSIGNED);
-        return with(unsigned, unsigned.sealed(), approval.sign(unsigned.signedBytes()));
+    /** Encrypts a key for a reader. All other fields of the wrap are copied from {@code template}. */
+    static Wrap encrypt(Wrap template, byte[] key, PublicKey reader) {
+        return with(template, Bytes.of(Hpke.seal(reader, info(template), key)), template.signature());
     }
 
     /** Returns whether the given organization created and signed the wrap. */
@@ -69,7 +64,7 @@ public final class PrivateWrappingKey {
                 && verifier.verifies(wrapper.keys().approval(), wrap.signedBytes(), wrap.signature());
     }
 
-    private static Wrap with(Wrap wrap, Bytes sealed, Signature signature) {
+    static Wrap with(Wrap wrap, Bytes sealed, Signature signature) {
         return new Wrap(
                 wrap.consortium(),
                 wrap.card(),

@@ -88,7 +88,7 @@ class KeyDirectoryTest {
                 keyPath().resolve("seal.key"),
                 java.nio.file.StandardCopyOption.REPLACE_EXISTING);
 
-        assertThatThrownBy(() -> keys().secret(KeyDirectory.KeyPurpose.SEAL)).isInstanceOf(MalformedException.class);
+        assertThatThrownBy(() -> keys().original(KeyDirectory.KeyPurpose.SEAL)).isInstanceOf(MalformedException.class);
     }
 
     @Test

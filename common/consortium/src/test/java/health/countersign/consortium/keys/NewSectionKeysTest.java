@@ -1,5 +1,6 @@
 package health.countersign.consortium.keys;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
@@ -28,24 +29,20 @@ class NewSectionKeysTest {
     private LocalConsortiumCreator founding;
     private ConsortiumDocument document;
     private NewSectionKeys newKeys;
+    private List<Wrap> wraps;
 
     @BeforeEach
     void generateKeys() throws Exception {
         founding = new LocalConsortiumCreator(directory, ed25519);
         document = founding.found(FoundingTerms.localExample()).consortium().document();
-        newKeys = NewSectionKeys.generate(
-                Epoch.first(document),
-                card,
-                Section.MEDICAL,
-                Parties.ALL,
-                new KeyWrapper(
-                        document.version(), AUTHOR, founding.keys(AUTHOR).read().approval()),
-                Optional.empty());
+        KeyWrapper wrapper = new KeyWrapper(document.version(), AUTHOR, founding.keys(AUTHOR).read().approval());
+        newKeys = NewSectionKeys.generate(Epoch.first(document), card, Section.MEDICAL, Parties.ALL, wrapper, Optional.empty());
+        wraps = wrapper.sign(newKeys.unsignedWraps());
     }
 
     @Test
     void everyReaderAndNobodyElseGetsBothKeys() {
-        assertThat(newKeys.wraps().stream().map(wrap -> wrap.reader().value() + " " + wrap.purpose()))
+        assertThat(wraps.stream().map(wrap -> wrap.reader().value() + " " + wrap.purpose()))
                 .containsExactlyInAnyOrder(
                         "clinic INDEX", "clinic SECTION",
                         "hospital-a INDEX", "hospital-a SECTION",
@@ -89,11 +86,11 @@ class NewSectionKeysTest {
     void aWrapIsSignedByItsWrapper() {
         var author = document.organization(AUTHOR).orElseThrow();
 
-        assertThat(newKeys.wraps()).allMatch(wrap -> PrivateWrappingKey.isSignedBy(wrap, author, ed25519));
+        assertThat(wraps).allMatch(wrap -> PrivateWrappingKey.isSignedBy(wrap, author, ed25519));
     }
 
     private Wrap wrapFor(String reader) {
-        return newKeys.wraps().stream()
+        return wraps.stream()
                 .filter(wrap -> wrap.reader().value().equals(reader))
                 .findFirst()
                 .orElseThrow();

@@ -110,11 +110,12 @@ public final class ErasureCompletionHandler {
     }
 
     private Future<?> confirm(ErasureTable.PendingReceipt pendingReceipt) {
-        Optional<OnlinePrivateKeys> own = self.keys(self.epoch());
-        if (own.isEmpty()) {
-            return Future.succeededFuture();
-        }
-        Signature signature = self.sign(own.get(), ErasureReceipt.signedBytes(pendingReceipt.change(), self.id()));
+        byte[] statement = ErasureReceipt.signedBytes(pendingReceipt.change(), self.id());
+        return store.compute(() -> self.keys(self.epoch()).map(own -> self.sign(own, statement)))
+                .compose(signature -> signature.isEmpty() ? Future.succeededFuture() : send(pendingReceipt, signature.get()).mapEmpty());
+    }
+
+    private Future<?> send(ErasureTable.PendingReceipt pendingReceipt, Signature signature) {
         return log.append(
                 Topic.KEYS,
                 self.lane(pendingReceipt.card()),

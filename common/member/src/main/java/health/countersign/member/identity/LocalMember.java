@@ -161,6 +161,14 @@ public final class LocalMember {
         return signature;
     }
 
+    /** Fails with {@code SignerUnavailableException} if the key service cannot sign with the current keys. Blocks. */
+    public void requireSigner() {
+        keys(epoch()).ifPresent(own -> {
+            own.approval().requireAvailable();
+            own.seal().requireAvailable();
+        });
+    }
+
     public ReviewResponse approve(
             OnlinePrivateKeys own,
             ConsortiumVersion version,

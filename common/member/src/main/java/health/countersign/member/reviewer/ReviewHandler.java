@@ -1,5 +1,7 @@
 package health.countersign.member.reviewer;
 
+import java.util.concurrent.Executors;
+import health.countersign.platform.http.SignerUnavailableException;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
@@ -107,7 +109,15 @@ public record ReviewHandler(
         periodicTasks.every(
                 RESUME_INTERVAL,
                 "resume the reviews that were waiting for missing content",
-                () -> reviewer.hasDeferred() ? resumeDeferred() : Future.succeededFuture());
+                () -> reviewer.hasDeferred() ? resumeIfSignerAvailable() : Future.succeededFuture());
+    }
+
+    /** During an outage of the key service, each run would repeat all postponed reviews in vain. */
+    private Future<?> resumeIfSignerAvailable() {
+        return store.compute(Executors.callable(self::requireSigner))
+                .transform(checked -> checked.cause() instanceof SignerUnavailableException
+                        ? Future.succeededFuture()
+                        : resumeDeferred().mapEmpty());
     }
 
     private Future<?> resumeDeferred() {

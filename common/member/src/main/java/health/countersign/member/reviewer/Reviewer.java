@@ -1,5 +1,7 @@
 package health.countersign.member.reviewer;
 
+import health.countersign.domain.Epoch;
+import health.countersign.platform.http.SignerUnavailableException;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
@@ -456,17 +458,19 @@ public final class Reviewer {
             return Optional.empty();
         }
         if (isRestoring(session)) {
-            return new CommittedChangeTable(session).isCommitted(proposal.id()) ? Optional.empty() : defer(proposal);
+            return deferUnlessCommitted(session, proposal);
         }
-        Optional<ReviewResponse> response = self.keys(
-                        epochContext(session, proposal.header()).epoch())
-                .map(keys -> verdict.approves()
-                        ? self.approve(
-                                keys, proposal.header().consortium(), proposal.id(), basis, limited(verdict.remarks()))
-                        : self.refuse(
-                                keys, proposal.header().consortium(), proposal.id(), limited(verdict.refusals())));
-        response.ifPresent(new ReviewResponseTable(session)::addOwn);
-        return response;
+        try {
+            Epoch epoch = epochContext(session, proposal.header()).epoch();
+ return new VerdictSigner(self, session, epoch).sign(proposal, basis, verdict);
+        } catch (SignerUnavailableException outage) {
+            // Store the proposal anyway, so that it is readable if the other parties commit it.
+            return deferUnlessCommitted(session, proposal);
+        }
+    }
+
+    private Optional<ReviewResponse> deferUnlessCommitted(SqlSession session, Proposal proposal) {
+        return new CommittedChangeTable(session).isCommitted(proposal.id()) ? Optional.empty() : defer(proposal);
     }
 
     /**
@@ -484,9 +488,5 @@ public final class Reviewer {
      */
     private static boolean isRestoring(SqlSession session) {
         return new PendingRestore(session).backupTime().isPresent();
-    }
-
-    private static List<ReviewFinding> limited(List<ReviewFinding> findings) {
-        return findings.stream().distinct().limit(ReviewResponse.MAX_FINDINGS).toList();
     }
 }

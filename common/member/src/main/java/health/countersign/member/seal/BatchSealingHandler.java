@@ -1,5 +1,7 @@
 package health.countersign.member.seal;
 
+import health.countersign.platform.http.SignerUnavailableException;
+import java.util.Set;
 import health.countersign.consortium.keys.OnlinePrivateKeys;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.BatchDraftId;
@@ -40,6 +42,7 @@ import org.slf4j.LoggerFactory;
  * transaction for its lane, this organization seals (signs) it. Otherwise it publishes a signed objection.
  */
 public final class BatchSealingHandler {
+    private static final long SIGNER_RETRY_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(BatchSealingHandler.class);
 
     private final LocalMember self;
@@ -47,6 +50,7 @@ public final class BatchSealingHandler {
     private final LaneStateProvider lanes;
     private final EventLog log;
     private final Map<Integer, BatchDrafted> epochDrafts = new ConcurrentHashMap<>();
+    private final Set<Integer> awaitingSigner = ConcurrentHashMap.newKeySet();
     private final LedgerLatencyTracker ledgerLatency = new LedgerLatencyTracker(System::nanoTime);
 
     public BatchSealingHandler(LocalMember self, StoreExecutor store, LaneStateProvider lanes, EventLog log) {
@@ -121,7 +125,19 @@ public final class BatchSealingHandler {
                                                 lane, (session, state) -> respond(session, drafted, state))
                                         .compose(response ->
                                                 response.map(this::send).orElseGet(Future::succeededFuture)))
-                        .compose(v -> drafts.isEmpty() ? Future.succeededFuture() : removeDeferred(lane, drafts)));
+                        .compose(v -> drafts.isEmpty() ? Future.succeededFuture() : removeDeferred(lane, drafts)))
+                .recover(failure -> failure instanceof SignerUnavailableException ? retryLater(lane) : Future.failedFuture(failure));
+    }
+
+    /** Retries in the background, so that the lane still applies the batches that other members seal. */
+    private Future<Void> retryLater(int lane) {
+        if (awaitingSigner.add(lane)) {
+            store.delay(SIGNER_RETRY_MILLIS).onSuccess(v -> {
+                awaitingSigner.remove(lane);
+                onLaneAdvanced(lane).onFailure(failure -> retryLater(lane));
+            });
+        }
+        return Future.succeededFuture();
     }
 
     private Future<Void> removeDeferred(int lane, List<BatchDrafted> drafts) {

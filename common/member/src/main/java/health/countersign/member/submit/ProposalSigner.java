@@ -154,7 +154,7 @@ public record ProposalSigner(
         submission.handover().ifPresent(handover -> wraps.addAll(sections.indexKeys(parties, handover)));
         byte[] contentKey = resolved.keys().contentKey(restricted.map(RestrictedChangeKey::secret));
         byte[] plain = plaintext(epoch, draft.content());
-        ProposalSubmitted signed = encryptAndSign(own, header, plain, contentKey, wraps);
+        ProposalSubmitted signed = encryptAndSign(own, header, plain, contentKey, wrapper.sign(wraps));
         restricted.ifPresent(key -> key.store(session, signed.proposal().id()));
         return store(session, signed, draft.content(), CompressedContentCodec.isCompressed(plain), resolved.keys());
     }

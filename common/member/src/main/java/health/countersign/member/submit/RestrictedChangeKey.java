@@ -19,7 +19,7 @@ import java.util.List;
 /**
  * The newly generated key of a restricted change, with its audience.
  *
- * @param wraps the key, encrypted for each member of the audience
+ * @param wraps the key, encrypted for each member of the audience, and not signed yet
  */
 record RestrictedChangeKey(Bytes secret, RestrictedAudience audience, List<Wrap> wraps) {
 
@@ -40,7 +40,7 @@ record RestrictedChangeKey(Bytes secret, RestrictedAudience audience, List<Wrap>
                         KeyId.of(secret.array()),
                         keys.indexKeyId()),
                 members.stream()
-                        .map(member -> wrapper.wrap(card, section, secret, Wrap.Purpose.RESTRICTED, member))
+                        .map(member -> wrapper.encrypt(card, section, secret, Wrap.Purpose.RESTRICTED, member))
                         .toList());
     }
 

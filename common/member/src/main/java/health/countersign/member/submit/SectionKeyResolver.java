@@ -52,7 +52,7 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
      * The keys with which a change is encrypted.
      *
      * @param wraps if the change introduces new keys, those keys encrypted for each reader; empty if it uses existing
-     *     keys
+     *     keys. They are not signed yet.
      * @param latest the change that last introduced keys for the section
      */
     record ResolvedKeys(SectionKeySet keys, List<Wrap> wraps, Optional<ChangeId> latest) {
@@ -85,7 +85,7 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
                 .or(() -> new SectionKeyTable(session).index(card, section))
                 .orElseThrow(DependencyPendingException::card));
         NewSectionKeys fresh = NewSectionKeys.generate(epoch, card, section, addressees, wrapper, index);
-        return new ResolvedKeys(fresh.keys(), fresh.wraps(), latest);
+        return new ResolvedKeys(fresh.keys(), fresh.unsignedWraps(), latest);
     }
 
     /**
@@ -147,7 +147,7 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
                             .filter(reader -> !epoch.isParty(before, reader))
                             .map(reader -> epoch.document().organization(reader).orElseThrow())
                             .forEach(reader ->
-                                    wraps.add(wrapper.wrap(card, section, index, Wrap.Purpose.INDEX, reader))));
+                                    wraps.add(wrapper.encrypt(card, section, index, Wrap.Purpose.INDEX, reader))));
         }
         return wraps;
     }

@@ -326,7 +326,7 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
         return new ProposalSubmitted(
                 new Proposal(header, former.keys().approval().sign(Proposal.signedBytes(header))),
                 nothing,
-                newKeys.wraps());
+                wrapper.sign(newKeys.unsignedWraps()));
     }
 
     @Test

@@ -63,15 +63,16 @@ class ProposalAuthenticityCheckTest extends InMemoryConsortiumTestBase {
     private ProposalSubmitted withDifferentIndexKey(OrganizationId reader) {
         Header header = firstChange.proposal().header();
         LocalMember self = hospital.self();
+        KeyWrapper wrapper = new KeyWrapper(header.consortium(), self.id(), hospital.keys().approval());
         NewSectionKeys other = NewSectionKeys.generate(
                 self.epoch(),
                 header.card(),
                 header.section(),
                 header.parties(),
-                new KeyWrapper(header.consortium(), self.id(), hospital.keys().approval()),
+                wrapper,
                 Optional.empty());
         List<Wrap> wraps = firstChange.wraps().stream()
-                .map(wrap -> isIndexOf(reader, wrap) ? indexOf(reader, other.wraps()) : wrap)
+                .map(wrap -> isIndexOf(reader, wrap) ? indexOf(reader, wrapper.sign(other.unsignedWraps())) : wrap)
                 .toList();
         return new ProposalSubmitted(firstChange.proposal(), firstChange.ciphertext(), wraps);
     }

@@ -89,6 +89,10 @@ public final class Problems {
         if (failure instanceof AppendFailedException) {
             return unavailable("The event log (Kafka) did not respond in time. Retry with the same Idempotency-Key.");
         }
+        if (failure instanceof SignerUnavailableException) {
+            String detail = "This service cannot sign, because its key service is unavailable. Try again later.";
+            return new ProblemException(503, "signer-unavailable", "Signer unavailable", detail).asRetryable();
+        }
         if (failure instanceof TransientFailure) {
             return unavailable("A component that this service depends on is unavailable. Try again later.");
         }

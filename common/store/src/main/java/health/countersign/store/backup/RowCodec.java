@@ -1,5 +1,9 @@
 package health.countersign.store.backup;
 
+import health.countersign.store.engine.KeyCipher;
+import java.util.HashMap;
+import java.util.Map;
+import health.countersign.store.engine.KeyColumn;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -43,22 +47,40 @@ final class RowCodec {
      * Writes all rows of a table. The connection must be in a transaction, because PostgreSQL's driver would otherwise
      * load the whole table into memory.
      *
+     * @param keyCipher decrypts the secret keys, so that a backup outlives the key service
      * @param afterRow runs after each row, and can abort the copy by throwing
      */
-    static void write(Connection connection, String table, OutputStream out, IORunnable afterRow)
+    static void write(Connection connection, String table, KeyCipher keyCipher, OutputStream out, IORunnable afterRow)
             throws IOException, SQLException {
         try (Statement statement = connection.createStatement();
                 JsonGenerator json = JSON.createGenerator(out)) {
             statement.setFetchSize(FETCH_ROWS);
-            try (ResultSet rows = statement.executeQuery("SELECT * FROM " + quote(table))) {
+            try (ResultSet rows = statement.executeQuery(select(table))) {
                 ResultSetMetaData columns = rows.getMetaData();
                 writeLine(json, columns.getColumnCount(), columns::getColumnName);
+                ColumnReader values = decrypting(rows, table, keyCipher);
                 while (rows.next()) {
-                    writeLine(json, columns.getColumnCount(), rows::getObject);
+                    writeLine(json, columns.getColumnCount(), values);
                     afterRow.run();
                 }
             }
         }
+    }
+
+    /** The copy has plain keys, so it must not record that it needs a data key. */
+    private static String select(String table) throws IOException {
+        String filter = table.equals("meta") ? " WHERE name <> '" + KeyCipher.METADATA_NAME + "'" : "";
+        return "SELECT * FROM " + quote(table) + filter;
+    }
+
+    private static ColumnReader decrypting(ResultSet rows, String table, KeyCipher keyCipher) throws SQLException {
+        Map<Integer, KeyColumn> keys = new HashMap<>();
+        for (KeyColumn key : KeyColumn.values()) {
+            if (key.table().equals(table)) {
+                keys.put(rows.findColumn(key.column()), key);
+            }
+        }
+        return column -> keys.containsKey(column) ? keyCipher.decrypt(keys.get(column), rows).array() : rows.getObject(column);
     }
 
     private interface ColumnReader {

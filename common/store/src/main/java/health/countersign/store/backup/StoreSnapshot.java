@@ -1,5 +1,6 @@
 package health.countersign.store.backup;
 
+import health.countersign.store.engine.KeyCipher;
 import health.countersign.domain.Digest;
 import health.countersign.store.audit.MissingAuditLogCheck;
 import health.countersign.store.engine.PostgresConnections;
@@ -136,13 +137,13 @@ public final class StoreSnapshot implements Closeable {
     }
 
     /**
-     * Writes the rows of a table as JSON lines. The stream stays open.
+     * Writes the rows of a table as JSON lines, with secret keys decrypted. The stream stays open.
      *
      * @throws SnapshotObsoleteException if the service is waiting for this snapshot to be closed
      */
-    public void writeTable(StorePart part, String table, OutputStream out) throws IOException {
+    public void writeTable(StorePart part, String table, KeyCipher keyCipher, OutputStream out) throws IOException {
         try {
-            RowCodec.write(connection(part), table, out, () -> {
+            RowCodec.write(connection(part), table, keyCipher, out, () -> {
                 if (++rows % ROWS_PER_CHECK == 0) {
                     requireNotRewritten();
                 }

@@ -55,6 +55,7 @@ public final class PostgresEngine implements DatabaseDialect {
     private static final String ACQUIRE_GRANT_LOCK = "SELECT pg_advisory_xact_lock(hashtext('countersign grants'))";
 
     private final PostgresSettings settings;
+    private final KeyCipher keyCipher;
     private final PGSimpleDataSource migrator;
     private final PostgresSessionSource writerSource;
     private final HikariDataSource writer;
@@ -62,7 +63,8 @@ public final class PostgresEngine implements DatabaseDialect {
     private final SqlCommitMarkerRow mark = new SqlCommitMarkerRow();
     private volatile boolean aborted;
 
-    private PostgresEngine(PostgresSettings settings, PostgresConnections connections) {
+    private PostgresEngine(PostgresSettings settings, PostgresConnections connections, KeyCipher keyCipher) {
+        this.keyCipher = keyCipher;
         this.settings = settings;
         this.migrator = connections.migrator();
         this.writerSource = connections.serviceSource();
@@ -70,12 +72,12 @@ public final class PostgresEngine implements DatabaseDialect {
         this.readers = connections.readers();
     }
 
-    public static PostgresEngine open(PostgresSettings settings, Duration lockTimeout) throws SQLException {
+    public static PostgresEngine open(PostgresSettings settings, Duration lockTimeout, KeyCipher keyCipher) throws SQLException {
         PostgresConnections connections = new PostgresConnections(settings, lockTimeout);
         connections.awaitServer();
         Migrations.run(Migrations.POSTGRES.auditLog(connections.migrator()).defaultSchema(settings.auditSchema()));
         grant(settings, connections.migrator(), AUDIT_LOG_GRANTS);
-        return new PostgresEngine(settings, connections);
+        return new PostgresEngine(settings, connections, keyCipher);
     }
 
     /**
@@ -190,9 +192,9 @@ public final class PostgresEngine implements DatabaseDialect {
         }
     }
 
-    private static SqlSession session(HikariDataSource pool) {
+    private SqlSession session(HikariDataSource pool) {
         try {
-            return new SqlSession(pool.getConnection());
+            return new SqlSession(pool.getConnection(), keyCipher);
         } catch (SQLException e) {
             throw new StoreUnavailableException("cannot connect to the database: SQL state " + e.getSQLState(), e);
         }

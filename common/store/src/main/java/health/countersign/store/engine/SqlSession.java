@@ -34,12 +34,17 @@ public final class SqlSession implements AutoCloseable {
     private static final int MAX_CACHED_ROWS = 20_000;
     private static final int MAX_IN_LIST = 64;
 
+    private final KeyCipher keyCipher;
     private final PendingWrites pendingWrites;
     private final Map<List<Object>, Object> rowCache = BoundedMap.lru(MAX_CACHED_ROWS);
     private final Map<String, PreparedStatement> prepared = new HashMap<>();
 
     public SqlSession(Connection connection) {
-        this(connection, new PendingWrites(false));
+        this(connection, KeyCipher.NONE);
+    }
+
+    SqlSession(Connection connection, KeyCipher keyCipher) {
+        this(connection, keyCipher, new PendingWrites(false));
     }
 
     /**
@@ -47,9 +52,15 @@ public final class SqlSession implements AutoCloseable {
      *
      * @param pendingWrites receives every write of this session
      */
-    SqlSession(Connection connection, PendingWrites pendingWrites) {
+    SqlSession(Connection connection, KeyCipher keyCipher, PendingWrites pendingWrites) {
+        this.keyCipher = keyCipher;
         this.connection = connection;
         this.pendingWrites = pendingWrites;
+    }
+
+    /** Returns the cipher for the columns that hold secret keys. */
+    public KeyCipher keyCipher() {
+        return keyCipher;
     }
 
     PendingWrites pendingWrites() {

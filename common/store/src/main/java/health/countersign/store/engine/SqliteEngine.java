@@ -49,7 +49,7 @@ public final class SqliteEngine implements DatabaseDialect {
         this.idle.addAll(readers);
     }
 
-    public static SqliteEngine open(ReadModelDatabaseSettings.File settings, Duration lockTimeout)
+    public static SqliteEngine open(ReadModelDatabaseSettings.File settings, Duration lockTimeout, KeyCipher keyCipher)
             throws IOException, SQLException {
         Path file = settings.file();
         OwnerOnlyFileWriter.createDirectory(file.toAbsolutePath().getParent());
@@ -61,9 +61,9 @@ public final class SqliteEngine implements DatabaseDialect {
         SQLiteDataSource source = source(file, settings.durability(), lockTimeout);
         List<SqlSession> readers = new ArrayList<>();
         for (int i = 0; i < READERS; i++) {
-            readers.add(new SqlSession(connection(source, auditFile, settings.durability(), "query_only = true")));
+            readers.add(new SqlSession(connection(source, auditFile, settings.durability(), "query_only = true"), keyCipher));
         }
-        SqlSession writer = new SqlSession(writer(auditLog, settings), new PendingWrites(true));
+        SqlSession writer = new SqlSession(writer(auditLog, settings), keyCipher, new PendingWrites(true));
         Path journalFile = file.resolveSibling(file.getFileName() + "-latest");
         OwnerOnlyFileWriter.createFile(journalFile);
         WriteJournal journal = WriteJournal.open(journalFile, settings.durability());

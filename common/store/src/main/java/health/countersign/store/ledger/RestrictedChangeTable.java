@@ -1,5 +1,6 @@
 package health.countersign.store.ledger;
 
+import health.countersign.store.engine.KeyColumn;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -104,14 +105,14 @@ public record RestrictedChangeTable(SqlSession session) {
         session.update(
                 "INSERT INTO restricted_keys (change_id, secret) VALUES (?, ?) ON CONFLICT DO NOTHING",
                 change.hex(),
-                key.array());
+                session.keyCipher().encrypt(KeyColumn.RESTRICTED_KEY, key, change.hex()));
     }
 
     /** Returns the key of a restricted change, if this organization has received it. */
     public Optional<Bytes> key(ChangeId change) {
         return session.one(
-                "SELECT secret FROM restricted_keys WHERE change_id = ?",
-                row -> Bytes.of(row.getBytes(1)),
+                "SELECT change_id, secret FROM restricted_keys WHERE change_id = ?",
+                row -> session.keyCipher().decrypt(KeyColumn.RESTRICTED_KEY, row),
                 change.hex());
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.store.ledger;
 
+import health.countersign.store.engine.KeyColumn;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -13,7 +14,7 @@ import java.util.Optional;
 
 /** Stores the keys of the sections that this organization reads. */
 public record SectionKeyTable(SqlSession session) {
-    private static final String SELECT = "SELECT change_id, index_key, section_key FROM section_keys ";
+    private static final String SELECT = "SELECT change_id, card, section, key_id, index_key, section_key FROM section_keys ";
 
     /** A section's keys and the change that introduced them. */
     public record SectionKeyRow(ChangeId change, SectionKeySet keys) {}
@@ -22,7 +23,7 @@ public record SectionKeyTable(SqlSession session) {
     public Optional<SectionKeyRow> find(CardId card, Section section, KeyId key) {
         return session.oneCached(
                 SELECT + "WHERE card = ? AND section = ? AND key_id = ?",
-                SectionKeyTable::row,
+                this::row,
                 card.value(),
                 section.wire(),
                 key.hex());
@@ -32,7 +33,7 @@ public record SectionKeyTable(SqlSession session) {
     public Optional<SectionKeyRow> of(CardId card, Section section, ChangeId change) {
         return session.one(
                 SELECT + "WHERE card = ? AND section = ? AND change_id = ?",
-                SectionKeyTable::row,
+                this::row,
                 card.value(),
                 section.wire(),
                 change.hex());
@@ -40,6 +41,7 @@ public record SectionKeyTable(SqlSession session) {
 
     public void add(CardId card, Section section, SectionKeyRow keyRow) {
         SectionKeySet keys = keyRow.keys();
+        String[] primaryKey = {card.value(), section.wire(), keys.sectionKeyId().hex()};
         session.update(
                 "INSERT INTO section_keys (card, section, key_id, change_id, index_key, section_key)"
                         + " VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
@@ -47,8 +49,8 @@ public record SectionKeyTable(SqlSession session) {
                 section.wire(),
                 keys.sectionKeyId().hex(),
                 keyRow.change().hex(),
-                keys.index().array(),
-                keys.section().array());
+                session.keyCipher().encrypt(KeyColumn.INDEX_KEY, keys.index(), primaryKey),
+                session.keyCipher().encrypt(KeyColumn.SECTION_KEY, keys.section(), primaryKey));
     }
 
     /**
@@ -63,7 +65,7 @@ public record SectionKeyTable(SqlSession session) {
                 card.value(),
                 section.wire(),
                 handover.hex(),
-                index.array());
+                session.keyCipher().encrypt(KeyColumn.HANDOVER_INDEX_KEY, index, card.value(), section.wire(), handover.hex()));
     }
 
     /**
@@ -72,21 +74,21 @@ public record SectionKeyTable(SqlSession session) {
      * comes from the handover that made this organization a party of the card.
      */
     public Optional<Bytes> index(CardId card, Section section) {
-        return committedIndex("section_keys", card, section).or(() -> committedIndex("index_keys", card, section));
+        return committedIndex(KeyColumn.INDEX_KEY, card, section).or(() -> committedIndex(KeyColumn.HANDOVER_INDEX_KEY, card, section));
     }
 
-    private Optional<Bytes> committedIndex(String table, CardId card, Section section) {
+    private Optional<Bytes> committedIndex(KeyColumn column, CardId card, Section section) {
         return session.one(
-                "SELECT k.index_key FROM " + table + " k JOIN changes c ON c.change_id = k.change_id"
+                "SELECT k.* FROM " + column.table() + " k JOIN changes c ON c.change_id = k.change_id"
                         + " WHERE k.card = ? AND k.section = ? ORDER BY c.seq DESC, c.place DESC LIMIT 1",
-                row -> Bytes.of(row.getBytes(1)),
+                row -> session.keyCipher().decrypt(column, row),
                 card.value(),
                 section.wire());
     }
 
-    private static SectionKeyRow row(ResultSet row) throws SQLException {
+    private SectionKeyRow row(ResultSet row) throws SQLException {
         return new SectionKeyRow(
                 new ChangeId(row.getString(1)),
-                new SectionKeySet(Bytes.of(row.getBytes(2)), Bytes.of(row.getBytes(3))));
+                new SectionKeySet(session.keyCipher().decrypt(KeyColumn.INDEX_KEY, row), session.keyCipher().decrypt(KeyColumn.SECTION_KEY, row)));
     }
 }

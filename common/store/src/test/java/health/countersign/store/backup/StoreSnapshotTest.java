@@ -1,5 +1,6 @@
 package health.countersign.store.backup;
 
+import health.countersign.store.engine.KeyCipher;
 import static health.countersign.processes.Eventually.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,7 +47,7 @@ class StoreSnapshotTest {
     private static Optional<String> meta(StoreSnapshot snapshot) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            snapshot.writeTable(StorePart.READ_MODEL, "meta", out);
+            snapshot.writeTable(StorePart.READ_MODEL, "meta", KeyCipher.NONE, out);
             return Optional.of(out.toString(UTF_8));
         } catch (SnapshotObsoleteException obsolete) {
             return Optional.empty();

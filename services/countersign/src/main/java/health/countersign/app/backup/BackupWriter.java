@@ -126,7 +126,7 @@ public final class BackupWriter {
                     case SERVICE -> {
                         folder.installNetworkSettings();
                         new ServiceBackup(archive, folder.store(), folder.organization(), acceptedMissing, missing::add)
-                                .write();
+                                .write(folder.keyCipher());
                     }
                     case GATEWAY ->
                         archive.add(part.prefix() + JOURNAL, out -> JournalBackup.write(folder.journal(), out));

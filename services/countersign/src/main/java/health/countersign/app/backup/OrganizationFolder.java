@@ -1,5 +1,13 @@
 package health.countersign.app.backup;
 
+import health.countersign.consortium.keys.KeyDirectory;
+import health.countersign.domain.MalformedException;
+import health.countersign.store.engine.KeyCipher;
+import health.countersign.consortium.keys.DatabaseKeyFile;
+import health.countersign.consortium.vault.TransitClient;
+import java.util.Optional;
+import health.countersign.ledger.Ed25519;
+import health.countersign.consortium.vault.VaultSettings;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
@@ -24,6 +32,8 @@ import java.util.stream.Stream;
 public final class OrganizationFolder {
 
     private record ServicePart(ReadModelDatabaseSettings store) {}
+
+    private record KeysPart(Optional<Path> keys, Optional<VaultSettings> vault) {}
 
     private record NetworkPart(NetworkSettings network) {}
 
@@ -119,6 +129,21 @@ public final class OrganizationFolder {
                 .flatMap(AttachmentLocationSettings::s3)
                 .isPresent()) {
             load(BackupPart.SERVICE, NetworkPart.class).network().install();
+        }
+    }
+
+    /** Returns the cipher of the keys in the service's database. Asks the key service, if there is a data key. */
+    KeyCipher keyCipher() throws IOException {
+        KeysPart part = load(BackupPart.SERVICE, KeysPart.class);
+        if (part.keys().isEmpty() || part.vault().isEmpty()) {
+            return KeyCipher.NONE;
+        }
+        load(BackupPart.SERVICE, NetworkPart.class).network().install();
+        try (TransitClient transit = TransitClient.forCommand(part.vault().get())) {
+            KeyDirectory keys = new KeyDirectory(part.keys().get(), Ed25519.preferred(), Optional.of(transit));
+            return new KeyCipher(new DatabaseKeyFile(keys).read());
+        } catch (MalformedException unusable) {
+            throw CommandFailure.usage(unusable.getMessage(), unusable);
         }
     }
 

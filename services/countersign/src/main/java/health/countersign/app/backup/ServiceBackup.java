@@ -1,5 +1,6 @@
 package health.countersign.app.backup;
 
+import health.countersign.store.engine.KeyCipher;
 import health.countersign.domain.Digest;
 import health.countersign.member.attachment.AttachmentCopier;
 import health.countersign.store.backup.StoreSnapshot;
@@ -48,11 +49,11 @@ record ServiceBackup(
         return part == StorePart.READ_MODEL ? "read-model/" : "audit-log/";
     }
 
-    void write() throws IOException {
+    void write(KeyCipher keyCipher) throws IOException {
         try (StoreSnapshot snapshot = StoreSnapshot.open(store)) {
             archive.addJson(entry(DESCRIPTION), snapshot.describe());
             for (StorePart part : StorePart.values()) {
-                writeTables(snapshot, part);
+                writeTables(snapshot, part, keyCipher);
             }
         }
         Optional<AttachmentLocationSettings> location = store.effectiveAttachments();
@@ -61,9 +62,9 @@ record ServiceBackup(
         }
     }
 
-    private void writeTables(StoreSnapshot snapshot, StorePart part) throws IOException {
+    private void writeTables(StoreSnapshot snapshot, StorePart part, KeyCipher keyCipher) throws IOException {
         for (String table : snapshot.tables(part)) {
-            archive.add(entry(prefix(part) + table + TABLE_SUFFIX), out -> snapshot.writeTable(part, table, out));
+            archive.add(entry(prefix(part) + table + TABLE_SUFFIX), out -> snapshot.writeTable(part, table, keyCipher, out));
         }
     }
 

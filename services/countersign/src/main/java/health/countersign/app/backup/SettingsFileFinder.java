@@ -109,6 +109,8 @@ final class SettingsFileFinder {
             skipFile(auditLog.resolveSibling("webhook-subscriptions"));
         }
         for (JsonNode tree : folder.settings()) {
+            // With the key service's token, anyone who can open the backup could sign.
+            IOConsumer.forEach(path(tree.at("/vault/token-file")).stream(), this::skipFile);
             IOConsumer.forEach(
                     Stream.of("/streams/directory", "/x12/folder").flatMap(key -> path(tree.at(key)).stream()),
                     this::skipDirectory);

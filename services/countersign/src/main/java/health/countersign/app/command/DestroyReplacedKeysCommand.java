@@ -1,5 +1,7 @@
 package health.countersign.app.command;
 
+import picocli.CommandLine.Mixin;
+import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.command.option.ServiceCommand;
@@ -31,7 +33,8 @@ import picocli.CommandLine.Option;
             "The old keys can still decrypt erased patient data that remains in Kafka. The command asks"
                     + " your service which keys are current. It does not destroy current keys, or new keys that"
                     + " are still waiting for the other members' approval."
-                    + " Without --yes, it only shows what would be lost."
+                    + " Without --yes, it only shows what would be lost.",
+"If a key service protects the old keys, --vault is required, and their transit keys are deleted too."
         },
         footer = {
             "  countersign keys destroy-replaced --dir data",
@@ -41,11 +44,14 @@ import picocli.CommandLine.Option;
             "0:No replaced wrapping keys remain.",
             "1:Nothing was destroyed: the old keys are still needed, or --yes is missing.",
             "2:Invalid usage, or the key directory does not contain the organization's current keys.",
-            "3:Cannot reach the service or modify the key files."
+            "3:Cannot reach the service, use the key service or modify the key files."
         })
 final class DestroyReplacedKeysCommand extends ServiceCommand {
     @Option(names = "--yes", description = "Destroy the replaced keys. This cannot be undone.")
     private boolean yes;
+
+    @Mixin
+    private VaultOption vault;
 
     @Override
     protected int run(Console console) {
@@ -63,7 +69,7 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
     private int destroy(Path directory, Console console) throws IOException {
         ConsortiumApiClient service = new ConsortiumApiClient(caller);
         Epoch latest = service.history().latest();
-        KeyDirectory keys = new KeyDirectory(directory, Ed25519.preferred());
+        KeyDirectory keys = vault.keys(directory);
         List<PublicKey> replaced = findReplaced(latest, keys.wrappingKeys(), directory);
         if (replaced.isEmpty()) {
             console.line("no replaced wrapping keys found in " + directory);
@@ -79,7 +85,7 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
                 + " their databases, the section is lost. Back up your database.");
         if (!yes) {
             console.line("nothing was destroyed yet; to destroy the keys, run:");
-            console.line("  " + caller.appendTo(SuggestedCommandLine.of("keys", "destroy-replaced", "--yes")));
+            console.line("  " + vault.appendTo(caller.appendTo(SuggestedCommandLine.of("keys", "destroy-replaced", "--yes"))));
             return ExitCode.NO;
         }
         keys.destroyWrappingKeys(replaced);

@@ -1,5 +1,7 @@
 package health.countersign.app.console;
 
+import health.countersign.platform.http.SignerUnavailableException;
+import health.countersign.consortium.vault.KeyServiceException;
 import health.countersign.consortium.founding.FoundingException;
 import health.countersign.platform.settings.SettingsException;
 import picocli.CommandLine;
@@ -58,7 +60,10 @@ public final class CommandFailure extends RuntimeException {
     }
 
     private static CommandFailure from(Exception failure) {
-        if (failure instanceof FoundingException || failure instanceof SettingsException) {
+        if (failure instanceof SignerUnavailableException) {
+            return unreachable(failure.getMessage(), failure);
+        }
+        if (failure instanceof FoundingException || failure instanceof KeyServiceException || failure instanceof SettingsException) {
             return new CommandFailure(ExitCode.USAGE, failure.getMessage(), failure);
         }
         return failure instanceof CommandFailure known

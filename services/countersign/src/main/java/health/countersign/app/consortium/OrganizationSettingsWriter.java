@@ -1,5 +1,6 @@
 package health.countersign.app.consortium;
 
+import java.nio.file.StandardOpenOption;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -67,6 +68,11 @@ public record OrganizationSettingsWriter(
     /** Returns the path of a program's settings file. */
     public Path settings(ProgramKind kind) {
         return folder().resolve(program(kind) + ".yaml");
+    }
+
+    /** Appends sections that the service's newly written settings file does not have yet. */
+    public void appendToService(Map<String, Object> sections) throws IOException {
+        Files.writeString(settings(ProgramKind.SERVICE), YAML.writeValueAsString(sections), StandardOpenOption.APPEND);
     }
 
     public Path folder() {

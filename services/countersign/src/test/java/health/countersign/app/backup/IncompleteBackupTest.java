@@ -1,5 +1,6 @@
 package health.countersign.app.backup;
 
+import health.countersign.store.engine.KeyCipher;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -106,7 +107,7 @@ class IncompleteBackupTest {
 
         try (ArchiveWriter archive = new ArchiveWriter(
                 Channels.newChannel(erasingOutput), BackupKeys.recipients(root.resolve("recipient")))) {
-            new ServiceBackup(archive, clinic.store(), "clinic", Set.of(), missing::add).write();
+            new ServiceBackup(archive, clinic.store(), "clinic", Set.of(), missing::add).write(KeyCipher.NONE);
         }
 
         assertThat(missing).isEmpty();

@@ -1,5 +1,7 @@
 package health.countersign.app.command.consortium;
 
+import health.countersign.app.command.option.VaultOption;
+import health.countersign.domain.Organization;
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.console.CommandFailure;
@@ -56,7 +58,7 @@ import picocli.CommandLine.Option;
             "0:The amendment was drafted.",
             "1:The service rejected the request or returned amendments that failed verification.",
             "2:Invalid usage, or the requested amendment is invalid.",
-            "3:Cannot reach the service or write files."
+            "3:Cannot reach the service, use the key service or write files."
         })
 final class DraftAmendmentCommand extends ConsortiumWriteCommandBase {
     @Mixin
@@ -113,6 +115,9 @@ final class DraftAmendmentCommand extends ConsortiumWriteCommandBase {
     @Option(names = "--out", paramLabel = "FILE", description = "File to write. Default: amendment.json in --dir.")
     private Path out;
 
+    @Mixin
+    private VaultOption vault;
+
     @Override
     int execute(Console console) throws IOException {
         ConsortiumApiClient service = new ConsortiumApiClient(caller);
@@ -131,6 +136,7 @@ final class DraftAmendmentCommand extends ConsortiumWriteCommandBase {
             console.line(("the new service keys are in %s, and the new recovery key is in %s. Back up both"
                             + " directories, and copy the service keys to every replica of your service")
                     .formatted(files().keys(caller.organization()), offline.directory(files(), caller.organization())));
+            describeCustodyChange(history, console);
         }
         String sign = kafkaCluster == null
                 ? "next: sign the amendment, which also publishes it to the other members:"
@@ -145,6 +151,17 @@ final class DraftAmendmentCommand extends ConsortiumWriteCommandBase {
                 + offline.appendTo(caller.appendTo(SuggestedCommandLine.of("consortium", "agree", file)))
                         .and("--fingerprint", draft.fingerprint()));
         return ExitCode.OK;
+    }
+
+    private void describeCustodyChange(ConsortiumHistory history, Console console) throws IOException {
+        Organization current = history.latest().document().organization(caller.organization()).orElseThrow();
+        boolean wasInKeyService = vault.keys(files().keys(current.id())).signsInKeyService(current.keys());
+        if (wasInKeyService && !vault.isGiven()) {
+            console.note("warning: your current keys are in a key service, but the new keys are files that can be"
+                    + " copied. To stay in the key service, draft the amendment again with --vault");
+        } else if (!wasInKeyService && vault.isGiven()) {
+            console.line("before you sign, every replica of your service must run with the settings under 'vault'");
+        }
     }
 
     /** Builds the amendment. New keys are generated last, after all other input has been validated. */
@@ -164,7 +181,7 @@ final class DraftAmendmentCommand extends ConsortiumWriteCommandBase {
         }
         Amendment amendment = builder.build();
         if (newKeys.isRequested()) {
-            newKeys.addTo(builder, history, files(), caller.organization(), offline);
+            newKeys.addTo(builder, history, files(), caller.organization(), offline, vault);
             return builder.build();
         }
         if (!amendment.equals(new AmendmentBuilder(history.latest()).build())) {
@@ -191,7 +208,7 @@ final class DraftAmendmentCommand extends ConsortiumWriteCommandBase {
         for (OrganizationId member : history.latest().members()) {
             all.add(contacts.of(member));
         }
-        KeyRing ring = new KeyDirectory(files().keys(self), Ed25519.preferred()).ring();
+        KeyRing ring = vault.keys(files().keys(self)).ring();
         OnlinePrivateKeys keys = history.latest()
                 .document()
                 .organization(self)

@@ -1,5 +1,6 @@
 package health.countersign.app.command.consortium;
 
+import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
@@ -47,6 +48,9 @@ final class FinishFoundingCommand extends ConsortiumWriteCommandBase {
     @Mixin
     private GeneratedSettingsOptions settings;
 
+    @Mixin
+    private VaultOption vault;
+
     @Override
     int execute(Console console) throws IOException {
         ProgramPorts ports = settings.ports();
@@ -57,6 +61,7 @@ final class FinishFoundingCommand extends ConsortiumWriteCommandBase {
             ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.ofFounder(
                     new ConsortiumDirectoryLayout(directory), signed, own.get().organization());
             settings.write(console, directory, folder, ports.servicesAt(signed.services()));
+ vault.addToSettings(folder, console);
         }
         if (own.flatMap(MemberFile::ledgerNode).isPresent()) {
             console.line("your ledger node's configuration is in %s; to run the node, see docs/how-to/ledger-nodes.md"

@@ -1,5 +1,6 @@
 package health.countersign.app.command.consortium;
 
+import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
@@ -67,6 +68,9 @@ final class JoinCommand extends ConsortiumWriteCommandBase {
     @Mixin
     private GeneratedSettingsOptions settings;
 
+    @Mixin
+    private VaultOption vault;
+
     @Override
     int execute(Console console) throws IOException {
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
@@ -88,8 +92,9 @@ final class JoinCommand extends ConsortiumWriteCommandBase {
         AmendmentFile signed = offline.keys(files, self.organization().id()).sign(file);
         signed.write(files.amendment(), Ed25519.preferred());
         ConsortiumFile.write(files.consortium(), signed.history().founded());
-        settings.write(
-                console, directory, ConsortiumSettingsWriter.ofNewcomer(files, signed, self.organization()), ports);
+        ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.ofNewcomer(files, signed, self.organization());
+        settings.write(console, directory, folder, ports);
+        vault.addToSettings(folder, console);
         console.line("signed; next: send %s to an existing member, who must run 'consortium agree' with it"
                 .formatted(files.amendment()));
         return ExitCode.OK;

@@ -1,5 +1,6 @@
 package health.countersign.app.command.consortium;
 
+import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.MemberContactResolver;
@@ -51,7 +52,7 @@ final class NewKeysOptions {
             ConsortiumHistory history,
             ConsortiumDirectoryLayout files,
             OrganizationId self,
-            RecoveryKeyDirectoryOption offline)
+            RecoveryKeyDirectoryOption offline, VaultOption vault)
             throws IOException {
         builder.requireFirstAmendment();
         builder.member(self);
@@ -67,7 +68,7 @@ final class NewKeysOptions {
         String service = address == null
                 ? contacts.address(self)
                 : MemberFile.parseAddress(address).toString();
-        Organization.Keys keys = new KeyDirectory(files.keys(self), Ed25519.preferred()).rotate(recovery);
+        Organization.Keys keys = vault.keys(files.keys(self)).rotate(recovery);
         builder.rotateKeys(keys, contacts.rotateTokenKey(service));
     }
 }

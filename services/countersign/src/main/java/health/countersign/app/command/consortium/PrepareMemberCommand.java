@@ -1,5 +1,7 @@
 package health.countersign.app.command.consortium;
 
+import picocli.CommandLine.Mixin;
+import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
@@ -39,7 +41,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "0:Success.",
             "2:Invalid usage, or DIR already contains different keys.",
-            "3:Cannot write files."
+            "3:Cannot write files or use the key service."
         })
 final class PrepareMemberCommand extends ConsortiumWriteCommandBase {
     @Parameters(paramLabel = "DIR", description = "Directory for your keys, and later your settings and data.")
@@ -79,13 +81,16 @@ final class PrepareMemberCommand extends ConsortiumWriteCommandBase {
             description = "Directory for the recovery key. Default: offline/ID in DIR.")
     private Path offline;
 
+    @Mixin
+    private VaultOption vault;
+
     @Override
     int execute(Console console) throws IOException {
         PlannedFoundingMember founder = new PlannedFoundingMember(
                 new OrganizationId(id), name, roles.stream().map(Role::new).collect(Collectors.toSet()));
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
         Path recovery = offline == null ? files.offline().resolve(id) : offline;
-        FounderDirectory founderDirectory = new FounderDirectory(directory, Ed25519.preferred());
+        FounderDirectory founderDirectory = new FounderDirectory(directory, Ed25519.preferred(), vault.client());
         Path file = founderDirectory.prepare(
                 founder,
                 MemberFile.parseAddress(url),

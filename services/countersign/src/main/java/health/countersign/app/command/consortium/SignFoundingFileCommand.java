@@ -1,5 +1,7 @@
 package health.countersign.app.command.consortium;
 
+import picocli.CommandLine.Mixin;
+import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "0:Signed.",
             "1:Not signed: --fingerprint is missing or does not match the file.",
-            "2:Invalid usage or invalid file."
+            "2:Invalid usage or invalid file.",
+"3:Cannot write files or use the key service."
         })
 final class SignFoundingFileCommand extends ConsortiumWriteCommandBase {
     @Parameters(index = "0", paramLabel = "DIR", description = "Directory that 'consortium prepare' created.")
@@ -47,9 +50,12 @@ final class SignFoundingFileCommand extends ConsortiumWriteCommandBase {
             description = "Fingerprint of the founding file that you agree to. Without this option, nothing is signed.")
     private String fingerprint;
 
+    @Mixin
+    private VaultOption vault;
+
     @Override
     int execute(Console console) throws IOException {
-        FounderDirectory founderDirectory = new FounderDirectory(directory, Ed25519.preferred());
+        FounderDirectory founderDirectory = new FounderDirectory(directory, Ed25519.preferred(), vault.client());
         FoundingDraftFile file = FoundingDraftFile.read(copies, Ed25519.preferred());
         founderDirectory.requireNamedIn(file);
         if (fingerprint != null && !fingerprint.equalsIgnoreCase(file.fingerprint())) {
@@ -62,8 +68,8 @@ final class SignFoundingFileCommand extends ConsortiumWriteCommandBase {
             console.line("not signed yet: confirm by phone that the other founders see the same fingerprint."
                     + " To sign, run:");
             console.line("  "
-                    + SuggestedCommandLine.of("consortium", "sign", directory)
-                            .and(copies.toArray())
+                    + vault.appendTo(SuggestedCommandLine.of("consortium", "sign", directory)
+                            .and(copies.toArray()))
                             .and("--fingerprint", file.fingerprint()));
             return ExitCode.NO;
         }

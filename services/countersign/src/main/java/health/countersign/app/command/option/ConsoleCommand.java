@@ -15,6 +15,14 @@ public abstract class ConsoleCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws Exception {
-        return run(Console.of(spec));
+        try {
+            return run(Console.of(spec));
+        } finally {
+            for (CommandSpec mixin : spec.mixins().values()) {
+                if (mixin.userObject() instanceof VaultOption vault) {
+                    vault.close();
+                }
+            }
+        }
     }
 }
