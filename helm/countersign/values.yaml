@@ -6,6 +6,9 @@ organizations: []
 #  - id: hospital-a                      # the organization's id in the consortium document
 #    role: medical                       # medical, billing or insurance
 #    keysSecret: hospital-a-keys         # Secret with approval.key, seal.key and wrapping.key
+#    vault:                              # optional: the key service, Vault or OpenBao
+#      url: https://vault.vault.svc:8200
+#      token: {secret: hospital-a-vault, key: token}
 #    store:                              # where the read model is stored: postgres or volume
 #      postgres:
 #        url: jdbc:postgresql://postgres.databases:5432/hospital_a
@@ -228,9 +231,10 @@ networkPolicy:
   issuers: {ports: [443], to: []}
   services: {ports: [443], to: []}
   webhooks: {ports: [443], to: []}
-  # Without 'ports', these rules use the port in network.proxy.url and in tracing.endpoint.
+  # Without 'ports', these rules use the port in network.proxy.url, tracing.endpoint and an organization's vault.url.
   proxy: {to: []}
   tracing: {to: []}
+  vault: {to: []}
 
 # Resources for the Prometheus Operator: a PodMonitor, and a PrometheusRule with the alerts from alerts.yaml.
 monitoring:

@@ -69,6 +69,12 @@ organizations:
   - id: insurer
     role: insurance
     keysSecret: insurer-keys
+    vault:
+      url: https://vault.vault.svc:8200
+      token: {secret: insurer-vault, key: token}
+      mount: insurer/transit
+      namespace: records
+      timeout: 2s
     store: {volume: {size: 5Gi, storageClass: fast}}
     attachments: {claim: insurer-attachments}
     backup: {claim: insurer-backups, keep: ""}

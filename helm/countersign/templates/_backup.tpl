@@ -60,7 +60,7 @@ spec:
     {{- end }}
 {{- end -}}
 
-{{- /* The NetworkPolicy of such a job, which reaches only the program's database and bucket. */ -}}
+{{- /* The NetworkPolicy of such a job, which reaches only the program's database, bucket and key service. */ -}}
 {{- define "countersign.backup.policy" -}}
 {{- $policy := .root.Values.networkPolicy -}}
 {{- $context := dict "root" .root "program" .job -}}
@@ -84,6 +84,9 @@ spec:
     {{- end }}
     {{- if (.program.attachments).s3 }}
     {{- include "countersign.to" $policy.s3 | nindent 4 }}
+    {{- end }}
+    {{- include "countersign.toUrl" (dict "url" (.program.vault).url "rule" $policy.vault) | nindent 4 }}
+    {{- if or (.program.attachments).s3 .program.vault }}
     {{- include "countersign.network.toProxy" .root | nindent 4 }}
     {{- end }}
 {{- end }}

@@ -40,6 +40,15 @@ projected:
         optional: true
         items: [{key: later.key, path: keys/later.key}]
     {{- end }}
+    {{- with $program.vault }}
+    - secret:
+        name: {{ $program.keysSecret }}
+        optional: true
+        items: [{key: database.key, path: keys/database.key}]
+    - secret:
+        name: {{ .token.secret }}
+        items: [{key: {{ .token.key }}, path: vault/token}]
+    {{- end }}
     {{- with dig "webhooks" "trustSecret" "" $program }}
     - secret:
         name: {{ . }}

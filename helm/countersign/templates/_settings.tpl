@@ -137,6 +137,13 @@ local:
 {{- with .program -}}
 organization: {{ .organization }}
 keys: keys
+{{- with .vault }}
+vault:
+  token-file: vault/token
+  {{- range $name, $value := omit . "token" }}
+  {{ $name }}: {{ toJson $value }}
+  {{- end }}
+{{- end }}
 rules: {{ toJson .rules }}
 fhir:
   {{- $scheme := include "countersign.publicScheme" $.root }}

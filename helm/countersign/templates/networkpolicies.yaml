@@ -99,5 +99,6 @@ spec:
     {{- end }}
     {{- include "countersign.network.toProxy" $ | nindent 4 }}
     {{- include "countersign.toUrl" (dict "url" ($.Values.tracing).endpoint "rule" $policy.tracing) | nindent 4 }}
+    {{- include "countersign.toUrl" (dict "url" ($program.vault).url "rule" $policy.vault) | nindent 4 }}
 {{- end }}
 {{- end }}

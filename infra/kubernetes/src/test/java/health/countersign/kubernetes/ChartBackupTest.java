@@ -27,6 +27,22 @@ class ChartBackupTest {
     private Path scratch;
 
     @Test
+    void onlyTheServiceAndItsBackupUseTheKeyService() throws Exception {
+        ObjectNode values = HelmChartRenderer.tree(values("everything"));
+        ((ObjectNode) values.at("/organizations/0"))
+                .set("vault", parse("{url: 'https://vault.example:8201', token: {secret: clinic-vault, key: token}}"));
+        List<KubernetesObject> release = HelmChartRenderer.render(values, scratch.resolve("values.yaml"));
+
+        for (String use : List.of("clinic-vault", "\"port\":8201")) {
+            assertThat(release)
+                    .filteredOn(object -> object.spec().toString().contains(use))
+                    .extracting(KubernetesObject::name)
+                    .containsExactlyInAnyOrder("demo-clinic", "demo-clinic-backup");
+        }
+        assertThat(podSpec(find(release, "CronJob", "demo-clinic-backup")).toString()).contains("keys/database.key");
+    }
+
+    @Test
     void jobHasTheFilesOfItsProgramAndSharesItsNodeOnlyForAVolume() {
         KubernetesObject program = find(EVERYTHING, "StatefulSet", NOTIFICATION);
         JsonNode withVolume = podSpec(find(EVERYTHING, "CronJob", NOTIFICATION + "-backup"));
