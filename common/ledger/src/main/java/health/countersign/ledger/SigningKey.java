@@ -1,8 +1,8 @@
 package health.countersign.ledger;
 
-import java.util.List;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.Signature;
+import java.util.List;
 
 /**
  * An Ed25519 private key that can sign but never exposes its key material. Thread-safe.

@@ -217,6 +217,7 @@ responses:
       - `unavailable` (503): the service or one of its dependencies is temporarily unavailable.
       - `citation-missing` (503): none of the organizations that could cite the billed care is reachable.
       - `too-many-changes` (503): changes are arriving faster than they can be committed. Send fewer changes at a time.
+      - `signer-unavailable` (503): the organization's key service is unavailable. Try again later.
       - `internal` (500): the service had an internal error. To find the cause, search the service's log for the
         `traceId`.
       - `timeout` (504): the request timed out, but it may still have taken effect. Retry with the same

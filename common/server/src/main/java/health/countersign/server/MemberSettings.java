@@ -1,6 +1,5 @@
 package health.countersign.server;
 
-import java.util.Optional;
 import health.countersign.consortium.vault.VaultSettings;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.FhirSettings;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**

@@ -1,7 +1,6 @@
 package health.countersign.server;
 
 import health.countersign.consortium.keys.KeyRing;
-import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
 import health.countersign.ledger.BigchainDbLedger;

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
  * @param ledgerSoftware asks the ledger node for the name of its software
  * @param keyCustody inspects the organization's key files
  */
-record SecurityReporter(MemberSettings settings, Supplier<Future<Optional<String>>> ledgerSoftware, Supplier<Future<KeyCustody>> keyCustody) {
+record SecurityReporter(
+        MemberSettings settings,
+        Supplier<Future<Optional<String>>> ledgerSoftware,
+        Supplier<Future<KeyCustody>> keyCustody) {
     private static final long LEDGER_TIMEOUT_SECONDS = 5;
 
     /** Runs all checks. The future also succeeds while the ledger is unavailable. */
@@ -28,15 +31,17 @@ record SecurityReporter(MemberSettings settings, Supplier<Future<Optional<String
                 .get()
                 .timeout(LEDGER_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .otherwise(Optional.empty())
-                .compose(software -> keyCustody.get().map(custody -> List.of(
-                        privacy(),
-                        tls.api(),
-                        tls.kafka(),
-                        tls.database(),
-                        tls.outbound(),
-                        issuer(),
-                        keys(custody),
-                        ledger(software))));
+                .compose(software -> keyCustody
+                        .get()
+                        .map(custody -> List.of(
+                                privacy(),
+                                tls.api(),
+                                tls.kafka(),
+                                tls.database(),
+                                tls.outbound(),
+                                issuer(),
+                                keys(custody),
+                                ledger(software))));
     }
 
     private SecurityCheck privacy() {
@@ -79,13 +84,18 @@ record SecurityReporter(MemberSettings settings, Supplier<Future<Optional<String
 
     private static SecurityCheck keys(KeyCustody custody) {
         return switch (custody) {
-            case FILES -> SecurityCheck.unsafe("keys",
-                "The organization's private keys are files that an administrator can copy. Rotate them into a"
-                        + " key service with 'consortium amend --new-keys --vault'.");
-            case SIGNING_ONLY -> SecurityCheck.unsafe("keys",
-                "The signing keys are in a key service, but an administrator can copy decryption keys from the"
-                        + " key files or the database. Run 'keys protect'.");
-            case KEY_SERVICE -> SecurityCheck.ok("keys", "A key service holds the signing keys and protects the decryption keys.");
+            case FILES ->
+                SecurityCheck.unsafe(
+                        "keys",
+                        "The organization's private keys are files that an administrator can copy. Rotate them into a"
+                                + " key service with 'consortium amend --new-keys --vault'.");
+            case SIGNING_ONLY ->
+                SecurityCheck.unsafe(
+                        "keys",
+                        "The signing keys are in a key service, but an administrator can copy decryption keys from the"
+                                + " key files or the database. Run 'keys protect'.");
+            case KEY_SERVICE ->
+                SecurityCheck.ok("keys", "A key service holds the signing keys and protects the decryption keys.");
         };
     }
 

@@ -1,24 +1,24 @@
 package health.countersign.server;
 
-import health.countersign.platform.http.SignerUnavailableException;
-import io.vertx.core.Future;
-import health.countersign.store.engine.KeyCipher;
-import health.countersign.consortium.vault.TransitClient;
-import io.vertx.core.Vertx;
-import health.countersign.ledger.Ed25519;
-import java.util.concurrent.Executors;
-import health.countersign.member.identity.LocalMember;
-import org.slf4j.Logger;
-import health.countersign.consortium.keys.KeyDirectory;
-import java.io.IOException;
-import io.micrometer.core.instrument.MeterRegistry;
 import health.countersign.consortium.keys.DatabaseKeyFile;
-import health.countersign.platform.operations.HealthCheckRegistry;
-import health.countersign.domain.Organization;
-import io.vertx.core.Promise;
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
+import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.keys.KeyRing;
+import health.countersign.consortium.vault.TransitClient;
+import health.countersign.domain.Organization;
+import health.countersign.ledger.Ed25519;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.platform.http.SignerUnavailableException;
+import health.countersign.platform.operations.HealthCheckRegistry;
+import health.countersign.store.engine.KeyCipher;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Loads a member service's keys, and owns its connection to the key service, if it has one. */
 final class ServiceKeys implements AutoCloseable {
@@ -34,7 +34,9 @@ final class ServiceKeys implements AutoCloseable {
     ServiceKeys(Vertx vertx, MemberSettings.KeySource source, MeterRegistry metrics) {
         this.vertx = vertx;
         this.directory = new KeyDirectory(
-                source.keys(), Ed25519.preferred(), source.vault().map(vault -> TransitClient.forService(vault, metrics)));
+                source.keys(),
+                Ed25519.preferred(),
+                source.vault().map(vault -> TransitClient.forService(vault, metrics)));
     }
 
     /** Loads the keys. Waits for as long as the key service is unavailable, but fails if a key is unsafe. */
@@ -72,7 +74,8 @@ final class ServiceKeys implements AutoCloseable {
             health.addOptional(
                     "keys",
                     "The key service is unavailable or denies access to this service.",
-                    () -> vertx.executeBlocking(Executors.callable(self::requireSigner), false).mapEmpty());
+                    () -> vertx.executeBlocking(Executors.callable(self::requireSigner), false)
+                            .mapEmpty());
         }
     }
 
@@ -82,7 +85,9 @@ final class ServiceKeys implements AutoCloseable {
     }
 
     private KeyCustody inspect(Optional<Organization> own) throws IOException {
-        if (directory.transit().isEmpty() || own.isEmpty() || !directory.signsInKeyService(own.get().keys())) {
+        if (directory.transit().isEmpty()
+                || own.isEmpty()
+                || !directory.signsInKeyService(own.get().keys())) {
             return KeyCustody.FILES;
         }
         return directory.hasPlainWrappingKeys() || cipher.dataKeyId().isEmpty()

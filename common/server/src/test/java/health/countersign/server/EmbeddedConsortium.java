@@ -281,10 +281,12 @@ final class EmbeddedConsortium {
                 Settings.of(ProcessSettings.class, Map.of("management", Map.of("port", 0))),
                 id,
                 founding.file(),
-                new MemberSettings.KeySource(directory
-                        .resolve("consortium/organizations")
-                        .resolve(id.value())
-                        .resolve("keys"), Optional.empty()),
+                new MemberSettings.KeySource(
+                        directory
+                                .resolve("consortium/organizations")
+                                .resolve(id.value())
+                                .resolve("keys"),
+                        Optional.empty()),
                 stores.apply(id),
                 Settings.of(HttpSettings.class, Map.of("port", fixedPorts.getOrDefault(id, 0))),
                 new AuthSettings(

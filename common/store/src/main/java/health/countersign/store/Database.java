@@ -1,9 +1,9 @@
 package health.countersign.store;
 
-import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.audit.MissingAuditLogCheck;
 import health.countersign.store.engine.DatabaseDialect;
 import health.countersign.store.engine.GroupCommitWriter;
+import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.engine.PostgresEngine;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
@@ -57,7 +57,8 @@ public final class Database implements AutoCloseable {
      *
      * @throws StoreException if the database needs another data key
      */
-    public static Database open(ReadModelDatabaseSettings settings, Duration timeout, KeyCipher keyCipher) throws IOException, SQLException {
+    public static Database open(ReadModelDatabaseSettings settings, Duration timeout, KeyCipher keyCipher)
+            throws IOException, SQLException {
         Duration lockTimeout = timeout.dividedBy(2);
         MissingAuditLogCheck.StoreState storeState = MissingAuditLogCheck.inspect(settings, lockTimeout);
         DatabaseDialect engine = settings.sqlite().isPresent()

@@ -1,15 +1,15 @@
 package health.countersign.store;
 
-import health.countersign.store.engine.StoreMetadata;
+import health.countersign.domain.Bytes;
 import health.countersign.store.engine.KeyCipher;
+import health.countersign.store.engine.KeyColumn;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.engine.StoreException;
+import health.countersign.store.engine.StoreMetadata;
 import java.util.ArrayList;
 import java.util.Collections;
-import health.countersign.domain.Bytes;
-import java.util.Optional;
-import health.countersign.store.engine.StoreException;
-import health.countersign.store.engine.KeyColumn;
 import java.util.List;
+import java.util.Optional;
 
 /** Encrypts the keys that were stored without a data key, or restored from a backup. Each step can be repeated. */
 record KeyEncryptionMigration(SqlSession session) {
@@ -42,7 +42,14 @@ record KeyEncryptionMigration(SqlSession session) {
         String values = String.join(", ", Collections.nCopies(after.size(), "?"));
         List<PlainKey> page = session.list(
                 "SELECT * FROM %s WHERE (%s) > (%s) AND length(%s) <> %s ORDER BY %s LIMIT %s"
-                        .formatted(column.table(), names, values, column.column(), KeyCipher.ENCRYPTED_BYTES, names, PAGE_SIZE),
+                        .formatted(
+                                column.table(),
+                                names,
+                                values,
+                                column.column(),
+                                KeyCipher.ENCRYPTED_BYTES,
+                                names,
+                                PAGE_SIZE),
                 row -> new PlainKey(List.of(column.primaryKeyOf(row)), Bytes.of(row.getBytes(column.column()))),
                 after.toArray());
         if (page.isEmpty()) {
@@ -57,7 +64,10 @@ record KeyEncryptionMigration(SqlSession session) {
 
     private Object[] arguments(KeyColumn column, PlainKey plain) {
         List<Object> arguments = new ArrayList<>(plain.primaryKey());
-        arguments.add(0, session.keyCipher().encrypt(column, plain.key(), plain.primaryKey().toArray(String[]::new)));
+        arguments.add(
+                0,
+                session.keyCipher()
+                        .encrypt(column, plain.key(), plain.primaryKey().toArray(String[]::new)));
         return arguments.toArray();
     }
 

@@ -1,17 +1,17 @@
 package health.countersign.store;
 
-import java.util.List;
-import java.util.Collections;
-import health.countersign.store.engine.KeyColumn;
 import health.countersign.store.audit.LegacyAuditLogMigration;
 import health.countersign.store.audit.MissingAuditLogCheck;
 import health.countersign.store.engine.DatabaseDialect;
+import health.countersign.store.engine.KeyColumn;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreMetadata;
 import health.countersign.store.entry.PatientIndex;
 import health.countersign.store.entry.StaleReceivableTable;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -62,7 +62,8 @@ record StoreUpgrader(DatabaseDialect engine) {
     /** Runs at every start, because a replica that lacked the data key may have stored plain keys. */
     private void encryptKeys() {
         for (KeyColumn column : KeyColumn.values()) {
-            Optional<List<String>> next = Optional.of(Collections.nCopies(column.primaryKey().size(), ""));
+            Optional<List<String>> next =
+                    Optional.of(Collections.nCopies(column.primaryKey().size(), ""));
             while (next.isPresent()) {
                 List<String> after = next.get();
                 next = inTransaction(session -> new KeyEncryptionMigration(session).encryptPage(column, after));

@@ -1,9 +1,9 @@
 package health.countersign.store;
 
-import health.countersign.store.engine.KeyCipher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqliteEngine;
 import java.io.IOException;

@@ -21,7 +21,6 @@ import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.entry.FileDeletionCandidateTable;
-import health.countersign.store.entry.StoredResourceContract;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.LaneHeadTable;
@@ -43,7 +42,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Contract tests for every database that can hold a store. */
-public abstract class StoreContract extends StoredResourceContract {
+public abstract class StoreContract extends KeyEncryptionContract {
     private static final ChangeId CHANGE = change(1);
 
     @Test

@@ -359,7 +359,7 @@ final class ArchitectureRules {
                 ROOT_PACKAGE + "platform.log.EventConsumer$RebalanceListener",
                 ROOT_PACKAGE + "validator.stream.LocalStateFreshnessCheck",
                 ROOT_PACKAGE + "consortium.vault.VaultConnection",
- ROOT_PACKAGE + "store.Database");
+                ROOT_PACKAGE + "store.Database");
         return describe("must not block", type -> !blocking.contains(type.getName()));
     }
 

@@ -39,7 +39,8 @@ class ChartBackupTest {
                     .extracting(KubernetesObject::name)
                     .containsExactlyInAnyOrder("demo-clinic", "demo-clinic-backup");
         }
-        assertThat(podSpec(find(release, "CronJob", "demo-clinic-backup")).toString()).contains("keys/database.key");
+        assertThat(podSpec(find(release, "CronJob", "demo-clinic-backup")).toString())
+                .contains("keys/database.key");
     }
 
     @Test

@@ -1,11 +1,11 @@
 package health.countersign.consortium.founding;
 
-import health.countersign.consortium.vault.TransitClient;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.consortium.keys.OwnerOnlyFileWriter;
 import health.countersign.consortium.keys.PlannedFoundingMember;
+import health.countersign.consortium.vault.TransitClient;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.ConsortiumFile;

@@ -1,18 +1,18 @@
 package health.countersign.consortium.keys;
 
-import java.util.Map;
 import health.countersign.consortium.vault.TransitClient;
-import health.countersign.domain.StrictObjectReader;
-import java.nio.file.Files;
-import java.io.IOException;
 import health.countersign.consortium.vault.TransitKey;
-import java.nio.charset.StandardCharsets;
 import health.countersign.domain.Bytes;
-import java.nio.channels.FileChannel;
-import java.util.Optional;
 import health.countersign.domain.CanonicalJson;
+import health.countersign.domain.StrictObjectReader;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The file with the data key that encrypts the section, index and restricted keys in the read model. The key service
@@ -35,7 +35,8 @@ public record DatabaseKeyFile(KeyDirectory keys) {
             return Optional.empty();
         }
         Content content = KeyDirectory.parse(path(), tree -> StrictObjectReader.read(tree, DatabaseKeyFile::content));
-        return Optional.of(Bytes.of(keys.requireTransit().decrypt(content.key(), content.ciphertext(), ASSOCIATED_DATA)));
+        return Optional.of(
+                Bytes.of(keys.requireTransit().decrypt(content.key(), content.ciphertext(), ASSOCIATED_DATA)));
     }
 
     private static Content content(StrictObjectReader fields) {

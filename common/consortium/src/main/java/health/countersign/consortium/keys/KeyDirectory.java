@@ -1,12 +1,8 @@
 package health.countersign.consortium.keys;
 
-import java.util.Arrays;
-import org.apache.commons.io.function.IOConsumer;
-import java.util.Collections;
-import health.countersign.consortium.vault.TransitKey;
-import health.countersign.consortium.vault.TransitClient;
 import health.countersign.consortium.vault.KeyServiceException;
-import health.countersign.domain.Base64Url;
+import health.countersign.consortium.vault.TransitClient;
+import health.countersign.consortium.vault.TransitKey;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Organization;
@@ -23,7 +19,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +31,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
 
 /**
  * The directory that holds an organization's private keys. Only the owning user can access the directory and its files.
@@ -90,7 +89,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519, Optional<TransitClie
                 file(KeyPurpose.APPROVAL),
                 file(KeyPurpose.SEAL),
                 recovery.file(KeyPurpose.RECOVERY),
-                file(KeyPurpose.WRAPPING), database.path());
+                file(KeyPurpose.WRAPPING),
+                database.path());
         // Finish all requests to the key service first, so that a failure leaves no incomplete set of files.
         Map<KeyPurpose, StoredKey> keys = create(WORKING);
         Optional<byte[]> dataKey = transit.map(client -> database.generate());
@@ -184,7 +184,9 @@ public record KeyDirectory(Path directory, Ed25519 ed25519, Optional<TransitClie
     private Optional<StoredKey> firstWrapping() throws IOException {
         return parse(
                 file(KeyPurpose.WRAPPING),
-                tree -> DESTROYED.equals(tree) ? Optional.empty() : Optional.of(StoredKey.parse(KeyPurpose.WRAPPING, tree, ed25519)));
+                tree -> DESTROYED.equals(tree)
+                        ? Optional.empty()
+                        : Optional.of(StoredKey.parse(KeyPurpose.WRAPPING, tree, ed25519)));
     }
 
     /** Returns the public half of each wrapping key (the key pair that decrypts wraps) in this directory. */
@@ -229,8 +231,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519, Optional<TransitClie
     private void requireSameKeyService(Collection<PublicKey> ignored) throws IOException {
         List<TransitKey> keys = transitKeys(key -> !ignored.contains(key));
         if (!keys.isEmpty() && keys.stream().noneMatch(requireTransit()::exists)) {
-            throw new KeyServiceException(
-                    "the key service lacks the keys that " + directory + " refers to; check 'vault.url' and 'vault.mount'");
+            throw new KeyServiceException("the key service lacks the keys that " + directory
+                    + " refers to; check 'vault.url' and 'vault.mount'");
         }
     }
 
@@ -278,7 +280,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519, Optional<TransitClie
         Optional<StoredKey> first = firstWrapping();
         Optional<StoredKey> next = first.flatMap(replacement);
         if (!next.equals(first)) {
-            Map<String, Object> tree = next.map(key -> key.tree(KeyPurpose.WRAPPING)).orElse(DESTROYED);
+            Map<String, Object> tree =
+                    next.map(key -> key.tree(KeyPurpose.WRAPPING)).orElse(DESTROYED);
             SecureFileEraser.replace(file(KeyPurpose.WRAPPING), CanonicalJson.bytes(tree));
         }
         SecureFileEraser.remove(directory.resolve(ROTATED_KEYS_FILE + SecureFileEraser.TEMP_SUFFIX));
@@ -349,7 +352,8 @@ public record KeyDirectory(Path directory, Ed25519 ed25519, Optional<TransitClie
         List<Object> generations = rotated.stream()
                 .<Object>map(keys -> keys.entrySet().stream()
                         .collect(Collectors.toMap(
-                                each -> each.getKey().wire(), each -> each.getValue().tree(each.getKey()))))
+                                each -> each.getKey().wire(),
+                                each -> each.getValue().tree(each.getKey()))))
                 .toList();
         return CanonicalJson.bytes(Map.of("generations", generations));
     }

@@ -1,16 +1,16 @@
 package health.countersign.consortium.keys;
 
 import health.countersign.consortium.keys.KeyDirectory.KeyPurpose;
-import health.countersign.ledger.SigningKey;
-import java.util.Map;
-import health.countersign.domain.PublicKey;
-import java.util.List;
 import health.countersign.consortium.vault.KeyServiceException;
-import org.slf4j.Logger;
-import java.io.IOException;
 import health.countersign.consortium.vault.TransitKey;
+import health.countersign.domain.PublicKey;
+import health.countersign.ledger.SigningKey;
+import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -44,7 +44,8 @@ final class KeyLoader {
     /** A replica or a backup can still have the file of a destroyed generation, which must not prevent a start. */
     private Optional<OnlinePrivateKeys> open(Map<KeyPurpose, StoredKey> generation) {
         StoredKey wrapping = generation.get(KeyPurpose.WRAPPING);
-        if (wrapping instanceof StoredKey.Encrypted encrypted && !directory.requireTransit().exists(encrypted.key())) {
+        if (wrapping instanceof StoredKey.Encrypted encrypted
+                && !directory.requireTransit().exists(encrypted.key())) {
             LOG.atWarn()
                     .addKeyValue("key", encrypted.key().name())
                     .log("ignoring a generation of keys, because the key service no longer has its transit key");
@@ -62,13 +63,19 @@ final class KeyLoader {
             requireMatch(stored, key.publicKey(), remote.key());
             return key;
         }
-        return directory.ed25519().signingKey(((StoredKey.Plain) stored).secret().array());
+        return directory
+                .ed25519()
+                .signingKey(((StoredKey.Plain) stored).secret().array());
     }
 
     private PrivateWrappingKey wrappingKey(StoredKey stored) {
         if (stored instanceof StoredKey.Encrypted encrypted) {
-            PrivateWrappingKey key = PrivateWrappingKey.of(
-                    directory.requireTransit().decrypt(encrypted.key(), encrypted.ciphertext(), stored.publicKey().bytes()));
+            PrivateWrappingKey key = PrivateWrappingKey.of(directory
+                    .requireTransit()
+                    .decrypt(
+                            encrypted.key(),
+                            encrypted.ciphertext(),
+                            stored.publicKey().bytes()));
             requireMatch(stored, key.publicKey(), encrypted.key());
             return key;
         }

@@ -1,7 +1,5 @@
 package health.countersign.consortium.keys;
 
-import java.util.List;
-import java.util.stream.IntStream;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ConsortiumVersion;
@@ -12,6 +10,8 @@ import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
 import health.countersign.domain.Wrap;
 import health.countersign.ledger.SigningKey;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Creates wraps on behalf of one organization. A wrap is one of a section's keys, encrypted for one reader of the
@@ -33,9 +33,11 @@ public record KeyWrapper(ConsortiumVersion consortium, OrganizationId id, Signin
 
     /** Signs the results of {@link #encrypt}. If the approval key is in a key service, this takes only one request. */
     public List<Wrap> sign(List<Wrap> unsigned) {
-        List<Signature> signatures = approval.signAll(unsigned.stream().map(Wrap::signedBytes).toList());
+        List<Signature> signatures =
+                approval.signAll(unsigned.stream().map(Wrap::signedBytes).toList());
         return IntStream.range(0, unsigned.size())
-                .mapToObj(i -> PrivateWrappingKey.with(unsigned.get(i), unsigned.get(i).sealed(), signatures.get(i)))
+                .mapToObj(i ->
+                        PrivateWrappingKey.with(unsigned.get(i), unsigned.get(i).sealed(), signatures.get(i)))
                 .toList();
     }
 

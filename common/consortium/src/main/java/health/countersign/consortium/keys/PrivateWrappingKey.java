@@ -9,7 +9,6 @@ import health.countersign.domain.PublicKey;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.domain.Wrap;
-import health.countersign.ledger.SigningKey;
 import java.util.Optional;
 import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
 

@@ -1,16 +1,16 @@
 package health.countersign.consortium.keys;
 
 import health.countersign.consortium.keys.KeyDirectory.KeyPurpose;
-import health.countersign.domain.MalformedException;
-import java.util.Map;
 import health.countersign.consortium.vault.TransitClient;
-import health.countersign.ledger.Ed25519;
+import health.countersign.consortium.vault.TransitKey;
+import health.countersign.domain.Base64Url;
+import health.countersign.domain.Bytes;
+import health.countersign.domain.MalformedException;
 import health.countersign.domain.PublicKey;
 import health.countersign.domain.StrictObjectReader;
+import health.countersign.ledger.Ed25519;
 import java.util.HashMap;
-import health.countersign.consortium.vault.TransitKey;
-import health.countersign.domain.Bytes;
-import health.countersign.domain.Base64Url;
+import java.util.Map;
 
 /** The content of a key file. Version 1 contains the private key, and version 2 refers to a key service. */
 sealed interface StoredKey {

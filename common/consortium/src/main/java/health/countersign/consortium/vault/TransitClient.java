@@ -1,20 +1,20 @@
 package health.countersign.consortium.vault;
 
-import java.util.Arrays;
-import health.countersign.domain.SignatureVerifier;
-import java.time.Duration;
-import health.countersign.ledger.SigningKey;
-import java.util.Collections;
-import io.micrometer.core.instrument.Timer;
+import health.countersign.domain.Bytes;
 import health.countersign.domain.PublicKey;
+import health.countersign.domain.SignatureVerifier;
+import health.countersign.ledger.SigningKey;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import io.vertx.core.json.JsonObject;
-import java.util.Base64;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.micrometer.core.instrument.MeterRegistry;
-import health.countersign.domain.Bytes;
-import io.vertx.core.json.JsonArray;
 
 /**
  * Client for the transit secrets engine of HashiCorp Vault and OpenBao. Thread-safe. All operations block. They throw
@@ -25,7 +25,8 @@ public final class TransitClient implements AutoCloseable {
     private static final String ENCRYPTION = "aes256-gcm96";
 
     /** The properties with which a key can have copies, or depends on a context. */
-    private static final List<String> UNSAFE = List.of("exportable", "allow_plaintext_backup", "imported_key", "derived");
+    private static final List<String> UNSAFE =
+            List.of("exportable", "allow_plaintext_backup", "imported_key", "derived");
 
     private static final Duration MIN_COMMAND_TIMEOUT = Duration.ofSeconds(30);
 
@@ -61,7 +62,8 @@ public final class TransitClient implements AutoCloseable {
     }
 
     private TransitKey create(String use, String type) {
-        String name = "countersign-" + use + "-" + HexFormat.of().formatHex(Bytes.random(12).array());
+        String name = "countersign-" + use + "-"
+                + HexFormat.of().formatHex(Bytes.random(12).array());
         connection.post("keys/" + name, JsonObject.of("type", type));
         return new TransitKey(name, 1);
     }
@@ -91,8 +93,9 @@ public final class TransitClient implements AutoCloseable {
         }
         for (String property : UNSAFE) {
             if (description.getBoolean(property, false)) {
-                throw new KeyServiceException("the transit key %s is unsafe, because '%s' is set".formatted(key.name(), property)
-                        + "; replace it as described in docs/how-to/key-service.md");
+                throw new KeyServiceException(
+                        "the transit key %s is unsafe, because '%s' is set".formatted(key.name(), property)
+                                + "; replace it as described in docs/how-to/key-service.md");
             }
         }
         return description;
@@ -103,8 +106,8 @@ public final class TransitClient implements AutoCloseable {
         JsonArray inputs = new JsonArray();
         messages.forEach(message -> inputs.add(JsonObject.of("input", encode(message))));
         long start = System.nanoTime();
-        JsonObject response =
-                connection.post("sign/" + key.name(), JsonObject.of("key_version", key.version(), "batch_input", inputs));
+        JsonObject response = connection.post(
+                "sign/" + key.name(), JsonObject.of("key_version", key.version(), "batch_input", inputs));
         signing.record(Duration.ofNanos(System.nanoTime() - start));
         // A signature has the form vault:v1:BASE64.
         return response.getJsonArray("batch_results", new JsonArray()).stream()

@@ -1,16 +1,16 @@
 package health.countersign.consortium.vault;
 
-import health.countersign.platform.http.SignerUnavailableException;
-import health.countersign.domain.SignatureVerifier;
-import health.countersign.domain.Signature;
-import health.countersign.ledger.SigningKey;
-import java.util.concurrent.atomic.AtomicBoolean;
 import health.countersign.domain.PublicKey;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.slf4j.Logger;
+import health.countersign.domain.Signature;
+import health.countersign.domain.SignatureVerifier;
+import health.countersign.ledger.SigningKey;
+import health.countersign.platform.http.SignerUnavailableException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An Ed25519 key in the key service. It verifies each signature, because callers cache their own signatures as valid. */

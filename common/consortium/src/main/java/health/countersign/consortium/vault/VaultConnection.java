@@ -1,30 +1,30 @@
 package health.countersign.consortium.vault;
 
-import io.vertx.core.Future;
-import java.util.function.Function;
-import java.time.Duration;
-import java.util.Map;
-import io.vertx.core.Vertx;
-import java.util.concurrent.ExecutionException;
-import io.vertx.core.json.JsonObject;
-import org.slf4j.Logger;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.vertx.core.Context;
-import java.util.HashMap;
-import org.slf4j.LoggerFactory;
-import health.countersign.platform.http.SignerUnavailableException;
 import health.countersign.platform.client.BoundedHttpClient;
-import java.util.concurrent.TimeUnit;
-import io.vertx.core.buffer.Buffer;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import io.vertx.core.json.DecodeException;
-import java.util.Optional;
-import io.vertx.core.json.JsonArray;
 import health.countersign.platform.client.BoundedHttpClient.Reply;
+import health.countersign.platform.http.SignerUnavailableException;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends authenticated, blocking requests to the transit engine. Thread-safe.
@@ -38,7 +38,8 @@ final class VaultConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VaultConnection.class);
 
     /** A separate event loop, so that a busy service neither delays signatures nor causes false timeouts. */
-    private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setUseDaemonThread(true));
+    private final Vertx vertx =
+            Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setUseDaemonThread(true));
 
     private final VaultSettings settings;
     private final Duration timeout;
@@ -59,7 +60,8 @@ final class VaultConnection implements AutoCloseable {
     Optional<JsonObject> get(String path) {
         Reply reply = send(headers -> http.get(settings.urlOf(path), headers));
         // A wrong mount also yields 404, but with an error message.
-        boolean absent = reply.status() == 404 && new JsonArray().equals(json(reply).getValue("errors"));
+        boolean absent =
+                reply.status() == 404 && new JsonArray().equals(json(reply).getValue("errors"));
         return absent ? Optional.empty() : Optional.of(data(path, reply));
     }
 
@@ -115,12 +117,14 @@ final class VaultConnection implements AutoCloseable {
 
     /** Any response ends the outage, so the key that the probe requests need not exist. */
     private void probeLater() {
-        vertx.setTimer(PROBE_MILLIS, fired -> http.get(settings.urlOf("keys/countersign-probe"), headers(token))
-                .onFailure(failure -> probeLater())
-                .onSuccess(reply -> {
-                    outage.set(null);
-                    LOG.atInfo().log("the key service responds again");
-                }));
+        vertx.setTimer(
+                PROBE_MILLIS,
+                fired -> http.get(settings.urlOf("keys/countersign-probe"), headers(token))
+                        .onFailure(failure -> probeLater())
+                        .onSuccess(reply -> {
+                            outage.set(null);
+                            LOG.atInfo().log("the key service responds again");
+                        }));
     }
 
     private Map<String, String> headers(String accessToken) {

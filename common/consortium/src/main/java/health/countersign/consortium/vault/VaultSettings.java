@@ -1,12 +1,12 @@
 package health.countersign.consortium.vault;
 
-import java.util.regex.Pattern;
-import java.time.Duration;
-import java.util.stream.Stream;
-import java.net.URI;
-import java.util.Optional;
 import health.countersign.platform.settings.Default;
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The connection to the transit secrets engine of HashiCorp Vault or OpenBao.
@@ -17,7 +17,11 @@ import java.nio.file.Path;
  * @param timeout the maximum time to wait for a response
  */
 public record VaultSettings(
-        URI url, @Default("transit") String mount, Optional<String> namespace, Path tokenFile, @Default("1s") Duration timeout) {
+        URI url,
+        @Default("transit") String mount,
+        Optional<String> namespace,
+        Path tokenFile,
+        @Default("1s") Duration timeout) {
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
     private static final Pattern PATH = Pattern.compile("\\w[\\w.-]*(/\\w[\\w.-]*)*");
 
@@ -25,7 +29,8 @@ public record VaultSettings(
         if (url.getHost() == null || url.getUserInfo() != null || url.getQuery() != null || url.getFragment() != null) {
             throw new IllegalArgumentException("'url' must be an address such as https://vault.example.org:8200");
         }
-        boolean local = "http".equals(url.getScheme()) && LOOPBACK.matcher(url.getHost()).matches();
+        boolean local = "http".equals(url.getScheme())
+                && LOOPBACK.matcher(url.getHost()).matches();
         if (!local && !"https".equals(url.getScheme())) {
             throw new IllegalArgumentException("'url' must use HTTPS, unless it is a loopback address");
         }

@@ -1,6 +1,5 @@
 package health.countersign.consortium.keys;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
@@ -13,6 +12,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.Wrap;
 import health.countersign.ledger.Ed25519;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,8 +35,10 @@ class NewSectionKeysTest {
     void generateKeys() throws Exception {
         founding = new LocalConsortiumCreator(directory, ed25519);
         document = founding.found(FoundingTerms.localExample()).consortium().document();
-        KeyWrapper wrapper = new KeyWrapper(document.version(), AUTHOR, founding.keys(AUTHOR).read().approval());
-        newKeys = NewSectionKeys.generate(Epoch.first(document), card, Section.MEDICAL, Parties.ALL, wrapper, Optional.empty());
+        KeyWrapper wrapper = new KeyWrapper(
+                document.version(), AUTHOR, founding.keys(AUTHOR).read().approval());
+        newKeys = NewSectionKeys.generate(
+                Epoch.first(document), card, Section.MEDICAL, Parties.ALL, wrapper, Optional.empty());
         wraps = wrapper.sign(newKeys.unsignedWraps());
     }
 

@@ -1,6 +1,5 @@
 package health.countersign.member.erasure;
 
-import health.countersign.consortium.keys.OnlinePrivateKeys;
 import health.countersign.domain.ErasureReceipt;
 import health.countersign.domain.Event;
 import health.countersign.domain.ProtocolFeature;
@@ -16,7 +15,6 @@ import health.countersign.store.erased.ErasedCopyTable;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Finishes committed erasures at this organization, so that no erased data remains on disk. It deletes the attachment
@@ -112,7 +110,9 @@ public final class ErasureCompletionHandler {
     private Future<?> confirm(ErasureTable.PendingReceipt pendingReceipt) {
         byte[] statement = ErasureReceipt.signedBytes(pendingReceipt.change(), self.id());
         return store.compute(() -> self.keys(self.epoch()).map(own -> self.sign(own, statement)))
-                .compose(signature -> signature.isEmpty() ? Future.succeededFuture() : send(pendingReceipt, signature.get()).mapEmpty());
+                .compose(signature -> signature.isEmpty()
+                        ? Future.succeededFuture()
+                        : send(pendingReceipt, signature.get()).mapEmpty());
     }
 
     private Future<?> send(ErasureTable.PendingReceipt pendingReceipt, Signature signature) {

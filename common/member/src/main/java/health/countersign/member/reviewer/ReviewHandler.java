@@ -1,7 +1,5 @@
 package health.countersign.member.reviewer;
 
-import java.util.concurrent.Executors;
-import health.countersign.platform.http.SignerUnavailableException;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
@@ -14,6 +12,7 @@ import health.countersign.member.runtime.MemberServiceDependencies;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
+import health.countersign.platform.http.SignerUnavailableException;
 import health.countersign.platform.log.DecodedKafkaRecord;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordBatch;
@@ -31,6 +30,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
 /**

@@ -1,10 +1,9 @@
 package health.countersign.member.reviewer;
 
-import health.countersign.domain.Epoch;
-import health.countersign.platform.http.SignerUnavailableException;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
@@ -21,6 +20,7 @@ import health.countersign.member.card.ContentDecryptionResult;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.platform.http.SignerUnavailableException;
 import health.countersign.rules.ReviewVerdict;
 import health.countersign.rules.RuleFailedException;
 import health.countersign.rules.RuleSet;
@@ -63,6 +63,7 @@ public final class Reviewer {
     private final InstantSource clock;
     private final DeferredReviewTracker deferred;
     private final EscrowRecorder escrow;
+    private final VerdictSigner signer;
     private final AtomicBoolean filesNeeded = new AtomicBoolean();
 
     /**
@@ -81,6 +82,7 @@ public final class Reviewer {
         this.resources = resources;
         this.retention = retention;
         this.clock = clock;
+        this.signer = new VerdictSigner(self);
         this.deferred = new DeferredReviewTracker(self, clock);
         this.escrow = new EscrowRecorder(self);
     }
@@ -134,6 +136,10 @@ public final class Reviewer {
         HeaderReview review = new HeaderReview(epochContext, session);
         if (!isReviewer(header) || review.isOvertaken(header, clock.instant())) {
             return Optional.empty();
+        }
+        VerdictSigner.Unsigned reviewed = signer.findUnsigned(change).orElse(null);
+        if (reviewed != null) {
+            return respond(session, stored.proposal(), reviewed.basis(), reviewed.verdict());
         }
         List<ReviewFinding> findings =
                 review.review(header, stored.appended().orElseGet(clock::instant), clock.instant());
@@ -462,7 +468,7 @@ public final class Reviewer {
         }
         try {
             Epoch epoch = epochContext(session, proposal.header()).epoch();
- return new VerdictSigner(self, session, epoch).sign(proposal, basis, verdict);
+            return signer.sign(session, epoch, proposal, basis, verdict);
         } catch (SignerUnavailableException outage) {
             // Store the proposal anyway, so that it is readable if the other parties commit it.
             return deferUnlessCommitted(session, proposal);

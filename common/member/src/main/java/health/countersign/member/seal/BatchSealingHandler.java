@@ -1,7 +1,5 @@
 package health.countersign.member.seal;
 
-import health.countersign.platform.http.SignerUnavailableException;
-import java.util.Set;
 import health.countersign.consortium.keys.OnlinePrivateKeys;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.BatchDraftId;
@@ -21,6 +19,7 @@ import health.countersign.ledger.UnsignedTransaction;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
+import health.countersign.platform.http.SignerUnavailableException;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordBatch;
 import health.countersign.platform.log.Topic;
@@ -32,6 +31,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
@@ -126,7 +126,9 @@ public final class BatchSealingHandler {
                                         .compose(response ->
                                                 response.map(this::send).orElseGet(Future::succeededFuture)))
                         .compose(v -> drafts.isEmpty() ? Future.succeededFuture() : removeDeferred(lane, drafts)))
-                .recover(failure -> failure instanceof SignerUnavailableException ? retryLater(lane) : Future.failedFuture(failure));
+                .recover(failure -> failure instanceof SignerUnavailableException
+                        ? retryLater(lane)
+                        : Future.failedFuture(failure));
     }
 
     /** Retries in the background, so that the lane still applies the batches that other members seal. */

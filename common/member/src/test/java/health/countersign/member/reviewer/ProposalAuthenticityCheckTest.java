@@ -63,14 +63,10 @@ class ProposalAuthenticityCheckTest extends InMemoryConsortiumTestBase {
     private ProposalSubmitted withDifferentIndexKey(OrganizationId reader) {
         Header header = firstChange.proposal().header();
         LocalMember self = hospital.self();
-        KeyWrapper wrapper = new KeyWrapper(header.consortium(), self.id(), hospital.keys().approval());
+        KeyWrapper wrapper =
+                new KeyWrapper(header.consortium(), self.id(), hospital.keys().approval());
         NewSectionKeys other = NewSectionKeys.generate(
-                self.epoch(),
-                header.card(),
-                header.section(),
-                header.parties(),
-                wrapper,
-                Optional.empty());
+                self.epoch(), header.card(), header.section(), header.parties(), wrapper, Optional.empty());
         List<Wrap> wraps = firstChange.wraps().stream()
                 .map(wrap -> isIndexOf(reader, wrap) ? indexOf(reader, wrapper.sign(other.unsignedWraps())) : wrap)
                 .toList();

@@ -1,9 +1,5 @@
 package health.countersign.store.backup;
 
-import health.countersign.store.engine.KeyCipher;
-import java.util.HashMap;
-import java.util.Map;
-import health.countersign.store.engine.KeyColumn;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -11,6 +7,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.StreamWriteFeature;
+import health.countersign.store.engine.KeyCipher;
+import health.countersign.store.engine.KeyColumn;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,7 +19,9 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.commons.io.function.IORunnable;
 
@@ -80,7 +80,9 @@ final class RowCodec {
                 keys.put(rows.findColumn(key.column()), key);
             }
         }
-        return column -> keys.containsKey(column) ? keyCipher.decrypt(keys.get(column), rows).array() : rows.getObject(column);
+        return column -> keys.containsKey(column)
+                ? keyCipher.decrypt(keys.get(column), rows).array()
+                : rows.getObject(column);
     }
 
     private interface ColumnReader {

@@ -1,8 +1,8 @@
 package health.countersign.store.backup;
 
-import health.countersign.store.engine.KeyCipher;
 import health.countersign.domain.Digest;
 import health.countersign.store.audit.MissingAuditLogCheck;
+import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.engine.PostgresConnections;
 import health.countersign.store.engine.PostgresSettings;
 import health.countersign.store.engine.ReadModelDatabaseSettings;

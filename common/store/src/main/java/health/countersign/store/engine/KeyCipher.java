@@ -1,11 +1,11 @@
 package health.countersign.store.engine;
 
-import health.countersign.platform.AesGcm;
-import health.countersign.domain.KeyId;
 import health.countersign.domain.Bytes;
+import health.countersign.domain.KeyId;
+import health.countersign.platform.AesGcm;
 import java.sql.ResultSet;
-import java.util.Optional;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /**
  * Encrypts the values of a {@link KeyColumn} with AES-256-GCM, if the organization has a data key. The column and the
@@ -37,7 +37,8 @@ public final class KeyCipher {
 
     /** Returns the value to store for a key. */
     public byte[] encrypt(KeyColumn column, Bytes key, String... primaryKey) {
-        return cipher.map(aes -> aes.encrypt(key.array(), context(column, primaryKey))).orElseGet(key::array);
+        return cipher.map(aes -> aes.encrypt(key.array(), context(column, primaryKey)))
+                .orElseGet(key::array);
     }
 
     /**

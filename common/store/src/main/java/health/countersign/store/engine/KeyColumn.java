@@ -1,9 +1,9 @@
 package health.countersign.store.engine;
 
 import java.sql.ResultSet;
-import java.util.List;
-import java.util.ArrayList;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The columns of the read model that hold secret keys, which {@link KeyCipher} encrypts. */
 public enum KeyColumn {

@@ -72,7 +72,8 @@ public final class PostgresEngine implements DatabaseDialect {
         this.readers = connections.readers();
     }
 
-    public static PostgresEngine open(PostgresSettings settings, Duration lockTimeout, KeyCipher keyCipher) throws SQLException {
+    public static PostgresEngine open(PostgresSettings settings, Duration lockTimeout, KeyCipher keyCipher)
+            throws SQLException {
         PostgresConnections connections = new PostgresConnections(settings, lockTimeout);
         connections.awaitServer();
         Migrations.run(Migrations.POSTGRES.auditLog(connections.migrator()).defaultSchema(settings.auditSchema()));

@@ -61,7 +61,8 @@ public final class SqliteEngine implements DatabaseDialect {
         SQLiteDataSource source = source(file, settings.durability(), lockTimeout);
         List<SqlSession> readers = new ArrayList<>();
         for (int i = 0; i < READERS; i++) {
-            readers.add(new SqlSession(connection(source, auditFile, settings.durability(), "query_only = true"), keyCipher));
+            readers.add(new SqlSession(
+                    connection(source, auditFile, settings.durability(), "query_only = true"), keyCipher));
         }
         SqlSession writer = new SqlSession(writer(auditLog, settings), keyCipher, new PendingWrites(true));
         Path journalFile = file.resolveSibling(file.getFileName() + "-latest");

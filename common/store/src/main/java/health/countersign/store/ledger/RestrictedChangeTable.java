@@ -1,6 +1,5 @@
 package health.countersign.store.ledger;
 
-import health.countersign.store.engine.KeyColumn;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -9,6 +8,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.store.engine.KeyColumn;
 import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.Map;

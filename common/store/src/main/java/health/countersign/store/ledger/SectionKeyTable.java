@@ -1,12 +1,12 @@
 package health.countersign.store.ledger;
 
-import health.countersign.store.engine.KeyColumn;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.KeyId;
 import health.countersign.domain.Section;
+import health.countersign.store.engine.KeyColumn;
 import health.countersign.store.engine.SqlSession;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -14,7 +14,8 @@ import java.util.Optional;
 
 /** Stores the keys of the sections that this organization reads. */
 public record SectionKeyTable(SqlSession session) {
-    private static final String SELECT = "SELECT change_id, card, section, key_id, index_key, section_key FROM section_keys ";
+    private static final String SELECT =
+            "SELECT change_id, card, section, key_id, index_key, section_key FROM section_keys ";
 
     /** A section's keys and the change that introduced them. */
     public record SectionKeyRow(ChangeId change, SectionKeySet keys) {}
@@ -65,7 +66,8 @@ public record SectionKeyTable(SqlSession session) {
                 card.value(),
                 section.wire(),
                 handover.hex(),
-                session.keyCipher().encrypt(KeyColumn.HANDOVER_INDEX_KEY, index, card.value(), section.wire(), handover.hex()));
+                session.keyCipher()
+                        .encrypt(KeyColumn.HANDOVER_INDEX_KEY, index, card.value(), section.wire(), handover.hex()));
     }
 
     /**
@@ -74,7 +76,8 @@ public record SectionKeyTable(SqlSession session) {
      * comes from the handover that made this organization a party of the card.
      */
     public Optional<Bytes> index(CardId card, Section section) {
-        return committedIndex(KeyColumn.INDEX_KEY, card, section).or(() -> committedIndex(KeyColumn.HANDOVER_INDEX_KEY, card, section));
+        return committedIndex(KeyColumn.INDEX_KEY, card, section)
+                .or(() -> committedIndex(KeyColumn.HANDOVER_INDEX_KEY, card, section));
     }
 
     private Optional<Bytes> committedIndex(KeyColumn column, CardId card, Section section) {
@@ -89,6 +92,8 @@ public record SectionKeyTable(SqlSession session) {
     private SectionKeyRow row(ResultSet row) throws SQLException {
         return new SectionKeyRow(
                 new ChangeId(row.getString(1)),
-                new SectionKeySet(session.keyCipher().decrypt(KeyColumn.INDEX_KEY, row), session.keyCipher().decrypt(KeyColumn.SECTION_KEY, row)));
+                new SectionKeySet(
+                        session.keyCipher().decrypt(KeyColumn.INDEX_KEY, row),
+                        session.keyCipher().decrypt(KeyColumn.SECTION_KEY, row)));
     }
 }

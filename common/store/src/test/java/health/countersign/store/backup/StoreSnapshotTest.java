@@ -1,12 +1,12 @@
 package health.countersign.store.backup;
 
-import health.countersign.store.engine.KeyCipher;
 import static health.countersign.processes.Eventually.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
+import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.StoreMetadata;
 import health.countersign.store.engine.StorePart;

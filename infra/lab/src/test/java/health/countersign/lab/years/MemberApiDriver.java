@@ -85,11 +85,15 @@ record MemberApiDriver(String id, Path directory, int port) {
     }
 
     private ServiceResponse submit(String path, Change change) {
+        return submit(path, change, token());
+    }
+
+    ServiceResponse submit(String path, Change change, String token) {
         return send(
                 request(path)
                         .header("content-type", "application/json")
                         .POST(BodyPublishers.ofString(change.json().toString())),
-                token());
+                token);
     }
 
     /** Creates a card and waits until it is committed. If no parties are given, all members are parties of the card. */

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
@@ -51,6 +52,7 @@ final class MultiHostConsortium implements AutoCloseable {
     private final Map<String, MemberApiDriver> drivers = new ConcurrentHashMap<>();
     private final Map<String, ProgramProcess> programs = new HashMap<>();
     private List<String> wardRoles = List.of("medical");
+    private UnaryOperator<String> commandFilter = UnaryOperator.identity();
     private int version = 1;
 
     MultiHostConsortium(Path root, ScenarioInfrastructure infrastructure) {
@@ -68,6 +70,11 @@ final class MultiHostConsortium implements AutoCloseable {
 
     void write(String name, String text) {
         Uncheck.get(() -> Files.writeString(path(name), text));
+    }
+
+    /** Passes each later command through a filter, which can add options. */
+    void filterCommands(UnaryOperator<String> filter) {
+        commandFilter = filter;
     }
 
     /** Gives "ward" the role of an insurer as well. Call this method before the founding. */
@@ -293,7 +300,7 @@ final class MultiHostConsortium implements AutoCloseable {
 
     /** Runs a CLI command in the consortium's root directory. See {@link CommandResult#runAt} for the syntax. */
     CommandResult run(String command) {
-        return CommandResult.runAt(root, command);
+        return CommandResult.runAt(root, commandFilter.apply(command));
     }
 
     @Override

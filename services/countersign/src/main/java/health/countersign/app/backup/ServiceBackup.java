@@ -1,10 +1,10 @@
 package health.countersign.app.backup;
 
-import health.countersign.store.engine.KeyCipher;
 import health.countersign.domain.Digest;
 import health.countersign.member.attachment.AttachmentCopier;
 import health.countersign.store.backup.StoreSnapshot;
 import health.countersign.store.engine.AttachmentLocationSettings;
+import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.StorePart;
 import java.io.BufferedOutputStream;
@@ -64,7 +64,9 @@ record ServiceBackup(
 
     private void writeTables(StoreSnapshot snapshot, StorePart part, KeyCipher keyCipher) throws IOException {
         for (String table : snapshot.tables(part)) {
-            archive.add(entry(prefix(part) + table + TABLE_SUFFIX), out -> snapshot.writeTable(part, table, keyCipher, out));
+            archive.add(
+                    entry(prefix(part) + table + TABLE_SUFFIX),
+                    out -> snapshot.writeTable(part, table, keyCipher, out));
         }
     }
 

@@ -1,10 +1,9 @@
 package health.countersign.app.command;
 
-import picocli.CommandLine.Mixin;
-import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.command.option.ConsortiumStatusFormatter;
 import health.countersign.app.command.option.ServiceCommand;
+import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
@@ -13,13 +12,13 @@ import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.PublicKey;
-import health.countersign.ledger.Ed25519;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -34,7 +33,7 @@ import picocli.CommandLine.Option;
                     + " your service which keys are current. It does not destroy current keys, or new keys that"
                     + " are still waiting for the other members' approval."
                     + " Without --yes, it only shows what would be lost.",
-"If a key service protects the old keys, --vault is required, and their transit keys are deleted too."
+            "If a key service protects the old keys, --vault is required, and their transit keys are deleted too."
         },
         footer = {
             "  countersign keys destroy-replaced --dir data",
@@ -85,7 +84,8 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
                 + " their databases, the section is lost. Back up your database.");
         if (!yes) {
             console.line("nothing was destroyed yet; to destroy the keys, run:");
-            console.line("  " + vault.appendTo(caller.appendTo(SuggestedCommandLine.of("keys", "destroy-replaced", "--yes"))));
+            console.line("  "
+                    + vault.appendTo(caller.appendTo(SuggestedCommandLine.of("keys", "destroy-replaced", "--yes"))));
             return ExitCode.NO;
         }
         keys.destroyWrappingKeys(replaced);

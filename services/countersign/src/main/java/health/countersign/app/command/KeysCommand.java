@@ -1,21 +1,19 @@
 package health.countersign.app.command;
 
-import picocli.CommandLine.Mixin;
-import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.command.backup.GenerateBackupKeyCommand;
 import health.countersign.app.command.option.CommandGroup;
 import health.countersign.app.command.option.ConsoleCommand;
+import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Organization;
-import health.countersign.ledger.Ed25519;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code countersign keys}: creates, protects and destroys an organization's keys. */
@@ -27,7 +25,12 @@ import picocli.CommandLine.Option;
             "  countersign keys destroy-replaced --dir data"
         },
         exitCodeList = {"0:Success.", "2:Invalid usage.", "3:Cannot write files."},
-        subcommands = {KeysCommand.Generate.class, GenerateBackupKeyCommand.class, ProtectKeysCommand.class, DestroyReplacedKeysCommand.class})
+        subcommands = {
+            KeysCommand.Generate.class,
+            GenerateBackupKeyCommand.class,
+            ProtectKeysCommand.class,
+            DestroyReplacedKeysCommand.class
+        })
 public final class KeysCommand extends CommandGroup {
     /** {@code countersign keys generate}: creates an organization's signing, encryption and recovery keys. */
     @Command(
@@ -37,7 +40,7 @@ public final class KeysCommand extends CommandGroup {
                 "Generates approval, seal and recovery keys (Ed25519) and a wrapping key (X25519). Each"
                         + " key is written to its own file, readable only by its owner. The public keys are"
                         + " printed in the format of the consortium document. Existing keys are never overwritten.",
-"With --vault, only the recovery key is a usable file. The other files refer to the key service."
+                "With --vault, only the recovery key is a usable file. The other files refer to the key service."
             },
             footer = "  countersign keys generate --out keys --offline /media/stick/keys",
             exitCodeList = {
@@ -61,9 +64,9 @@ public final class KeysCommand extends CommandGroup {
         private Path offline;
 
         @Mixin
-    private VaultOption vault;
+        private VaultOption vault;
 
-    @Override
+        @Override
         protected int run(Console console) {
             Organization.Keys keys;
             try {

@@ -1,29 +1,29 @@
 package health.countersign.app.command;
 
-import health.countersign.app.consortium.SettingsFile;
-import java.net.InetSocketAddress;
-import health.countersign.domain.MalformedException;
-import picocli.CommandLine.Mixin;
-import health.countersign.store.engine.KeyCipher;
-import picocli.CommandLine.Option;
-import health.countersign.store.engine.StoreException;
-import health.countersign.app.console.CommandFailure;
-import health.countersign.platform.settings.Settings;
-import health.countersign.consortium.keys.KeyDirectory;
-import java.io.IOException;
-import java.net.Socket;
 import health.countersign.app.command.option.ConsoleCommand;
 import health.countersign.app.command.option.VaultOption;
-import java.net.URI;
-import health.countersign.consortium.keys.DatabaseKeyFile;
-import health.countersign.app.console.ExitCode;
-import java.util.Optional;
-import java.nio.file.Path;
+import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
+import health.countersign.app.console.ExitCode;
+import health.countersign.app.consortium.SettingsFile;
+import health.countersign.consortium.keys.DatabaseKeyFile;
+import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.vault.VaultSettings;
+import health.countersign.domain.MalformedException;
+import health.countersign.platform.settings.Settings;
 import health.countersign.store.Database;
-import picocli.CommandLine.Command;
+import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
+import health.countersign.store.engine.StoreException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code countersign keys protect}: puts an organization's existing decryption keys under its key service. */
 @Command(
@@ -80,7 +80,8 @@ final class ProtectKeysCommand extends ConsoleCommand {
         } catch (MalformedException unusable) {
             throw CommandFailure.usage(unusable.getMessage(), unusable);
         }
-        console.line("next: replace all copies of the key files, including the new database.key, and start your service");
+        console.line(
+                "next: replace all copies of the key files, including the new database.key, and start your service");
         return ExitCode.OK;
     }
 
@@ -92,17 +93,20 @@ final class ProtectKeysCommand extends ConsoleCommand {
     }
 
     private void protectService(ServicePart service, Console console) throws IOException {
-        Optional<URI> running =
-                new SettingsFile(settings, Settings.parseFile(settings)).management().filter(ProtectKeysCommand::isListening);
+        Optional<URI> running = new SettingsFile(settings, Settings.parseFile(settings))
+                .management()
+                .filter(ProtectKeysCommand::isListening);
         if (running.isPresent()) {
-            throw CommandFailure.no("the service is running at %s; stop all its replicas first".formatted(running.get()));
+            throw CommandFailure.no(
+                    "the service is running at %s; stop all its replicas first".formatted(running.get()));
         }
         KeyDirectory keys = protectFiles(service.keys(), console);
         Database.encryptKeys(service.store(), new KeyCipher(new DatabaseKeyFile(keys).read()));
         console.line("the keys in the database are encrypted");
         if (service.store().postgres().isPresent()) {
             console.note("warning: PostgreSQL's files still contain the old values. As the schema's owner, run:"
-                    + " VACUUM (FULL, ANALYZE) section_keys, index_keys, restricted_keys");
+                    + " VACUUM (FULL, ANALYZE) %1$s.section_keys, %1$s.index_keys, %1$s.restricted_keys"
+                            .formatted(service.store().postgres().get().schema()));
         }
     }
 

@@ -1,8 +1,8 @@
 package health.countersign.app.console;
 
-import health.countersign.platform.http.SignerUnavailableException;
-import health.countersign.consortium.vault.KeyServiceException;
 import health.countersign.consortium.founding.FoundingException;
+import health.countersign.consortium.vault.KeyServiceException;
+import health.countersign.platform.http.SignerUnavailableException;
 import health.countersign.platform.settings.SettingsException;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
@@ -63,7 +63,9 @@ public final class CommandFailure extends RuntimeException {
         if (failure instanceof SignerUnavailableException) {
             return unreachable(failure.getMessage(), failure);
         }
-        if (failure instanceof FoundingException || failure instanceof KeyServiceException || failure instanceof SettingsException) {
+        if (failure instanceof FoundingException
+                || failure instanceof KeyServiceException
+                || failure instanceof SettingsException) {
             return new CommandFailure(ExitCode.USAGE, failure.getMessage(), failure);
         }
         return failure instanceof CommandFailure known

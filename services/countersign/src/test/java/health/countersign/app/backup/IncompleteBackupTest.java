@@ -1,6 +1,5 @@
 package health.countersign.app.backup;
 
-import health.countersign.store.engine.KeyCipher;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -9,6 +8,7 @@ import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.ExitCode;
 import health.countersign.domain.Digest;
 import health.countersign.store.Database;
+import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.entry.AttachmentTable;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,9 +1,8 @@
 package health.countersign.app.command.consortium;
 
-import health.countersign.app.command.option.VaultOption;
-import health.countersign.domain.Organization;
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.ConsortiumApiClient;
+import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
@@ -16,12 +15,12 @@ import health.countersign.consortium.amendment.AmendmentFormatter;
 import health.countersign.consortium.amendment.ConsortiumHistory;
 import health.countersign.consortium.amendment.SignedMemberDirectory;
 import health.countersign.consortium.founding.MemberFile;
-import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.keys.KeyRing;
 import health.countersign.consortium.keys.OnlinePrivateKeys;
 import health.countersign.domain.AgreedKafkaCluster;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Amendment.Contact;
+import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
 import java.io.IOException;
@@ -154,7 +153,8 @@ final class DraftAmendmentCommand extends ConsortiumWriteCommandBase {
     }
 
     private void describeCustodyChange(ConsortiumHistory history, Console console) throws IOException {
-        Organization current = history.latest().document().organization(caller.organization()).orElseThrow();
+        Organization current =
+                history.latest().document().organization(caller.organization()).orElseThrow();
         boolean wasInKeyService = vault.keys(files().keys(current.id())).signsInKeyService(current.keys());
         if (wasInKeyService && !vault.isGiven()) {
             console.note("warning: your current keys are in a key service, but the new keys are files that can be"

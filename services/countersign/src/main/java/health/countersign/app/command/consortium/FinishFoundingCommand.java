@@ -61,7 +61,7 @@ final class FinishFoundingCommand extends ConsortiumWriteCommandBase {
             ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.ofFounder(
                     new ConsortiumDirectoryLayout(directory), signed, own.get().organization());
             settings.write(console, directory, folder, ports.servicesAt(signed.services()));
- vault.addToSettings(folder, console);
+            vault.addToSettings(folder, console);
         }
         if (own.flatMap(MemberFile::ledgerNode).isPresent()) {
             console.line("your ledger node's configuration is in %s; to run the node, see docs/how-to/ledger-nodes.md"

@@ -7,10 +7,8 @@ import health.countersign.app.consortium.MemberContactResolver;
 import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.consortium.amendment.ConsortiumHistory;
 import health.countersign.consortium.founding.MemberFile;
-import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
-import health.countersign.ledger.Ed25519;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
@@ -52,7 +50,8 @@ final class NewKeysOptions {
             ConsortiumHistory history,
             ConsortiumDirectoryLayout files,
             OrganizationId self,
-            RecoveryKeyDirectoryOption offline, VaultOption vault)
+            RecoveryKeyDirectoryOption offline,
+            VaultOption vault)
             throws IOException {
         builder.requireFirstAmendment();
         builder.member(self);

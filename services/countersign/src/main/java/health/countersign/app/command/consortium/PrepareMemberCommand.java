@@ -1,6 +1,5 @@
 package health.countersign.app.command.consortium;
 
-import picocli.CommandLine.Mixin;
 import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -1,6 +1,5 @@
 package health.countersign.app.command.consortium;
 
-import picocli.CommandLine.Mixin;
 import health.countersign.app.command.option.VaultOption;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "0:Signed.",
             "1:Not signed: --fingerprint is missing or does not match the file.",
             "2:Invalid usage or invalid file.",
-"3:Cannot write files or use the key service."
+            "3:Cannot write files or use the key service."
         })
 final class SignFoundingFileCommand extends ConsortiumWriteCommandBase {
     @Parameters(index = "0", paramLabel = "DIR", description = "Directory that 'consortium prepare' created.")
@@ -69,7 +69,7 @@ final class SignFoundingFileCommand extends ConsortiumWriteCommandBase {
                     + " To sign, run:");
             console.line("  "
                     + vault.appendTo(SuggestedCommandLine.of("consortium", "sign", directory)
-                            .and(copies.toArray()))
+                                    .and(copies.toArray()))
                             .and("--fingerprint", file.fingerprint()));
             return ExitCode.NO;
         }

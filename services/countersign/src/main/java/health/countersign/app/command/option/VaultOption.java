@@ -1,21 +1,21 @@
 package health.countersign.app.command.option;
 
-import health.countersign.app.consortium.ConsortiumSettingsWriter;
-import picocli.CommandLine.Option;
-import java.util.Map;
-import health.countersign.consortium.vault.TransitClient;
-import health.countersign.ledger.Ed25519;
-import health.countersign.platform.settings.Settings;
-import java.util.LinkedHashMap;
-import health.countersign.app.console.SuggestedCommandLine;
-import health.countersign.consortium.keys.KeyDirectory;
-import java.io.IOException;
-import health.countersign.platform.client.NetworkSettings;
-import java.util.Optional;
-import health.countersign.app.consortium.OrganizationSettingsWriter;
-import java.nio.file.Path;
 import health.countersign.app.console.Console;
+import health.countersign.app.console.SuggestedCommandLine;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.app.consortium.OrganizationSettingsWriter;
+import health.countersign.consortium.keys.KeyDirectory;
+import health.countersign.consortium.vault.TransitClient;
 import health.countersign.consortium.vault.VaultSettings;
+import health.countersign.ledger.Ed25519;
+import health.countersign.platform.client.NetworkSettings;
+import health.countersign.platform.settings.Settings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
 
 /** The {@code --vault} option, which names the organization's key service. {@link ConsoleCommand} closes it. */
 public final class VaultOption {
