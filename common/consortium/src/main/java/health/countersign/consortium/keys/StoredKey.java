@@ -31,7 +31,7 @@ sealed interface StoredKey {
             return new Plain(publicKey, Bytes.of(secret));
         }
 
-        /** Encrypts a wrapping key under a new transit key, so that it can be destroyed apart from other generations. */
+        /** Encrypts a wrapping key under a new transit key, so that it can be destroyed alone. */
         Encrypted encrypt(TransitClient transit) {
             TransitKey key = transit.createEncryptionKey(KeyPurpose.WRAPPING.wire());
             return new Encrypted(publicKey, key, transit.encrypt(key, secret.array(), publicKey.bytes()));

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An Ed25519 key in the key service. It verifies each signature, because callers cache their own signatures as valid. */
+/** An Ed25519 key in the key service. It verifies each signature, because callers cache it as valid. */
 final class TransitSigningKey implements SigningKey {
     private static final int SIGNATURE_BYTES = 64;
 

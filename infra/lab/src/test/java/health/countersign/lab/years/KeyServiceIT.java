@@ -131,7 +131,7 @@ class KeyServiceIT {
     }
 
     private void rotateDuringWrites() throws Exception {
-        consortium.service(CLINIC).stop();
+        consortium.service(CLINIC).process().terminate(MultiHostConsortium.TIMEOUT);
         vault.connect(settings());
         startClinic();
         assertThat(keysCheck(CLINIC)).contains("private keys are files");

@@ -49,7 +49,7 @@ class KeyServiceSpeedIT {
                 MultiHostConsortium consortium = new MultiHostConsortium(root, infrastructure)) {
             consortium.found();
             for (String id : PARTIES) {
-                consortium.service(id).stop();
+                consortium.service(id).process().terminate(MultiHostConsortium.TIMEOUT);
                 vault.connect(consortium.settings(id, LabProgramKind.MEDICAL));
                 consortium.service(id).restart();
             }
