@@ -131,7 +131,7 @@ public final class Reviewer {
         if (previous.isPresent()) {
             return epochContext.validator().hasValidSignature(previous.get())
                     ? previous
-                    : signAgain(session, epochContext, header, previous.get());
+                    : signer.signAgain(session, epochContext.epoch(), header, previous.get());
         }
         HeaderReview review = new HeaderReview(epochContext, session);
         if (!isReviewer(header) || review.isOvertaken(header, clock.instant())) {
@@ -160,18 +160,6 @@ public final class Reviewer {
         return review.followsHandover(proposal.header())
                 ? defer(proposal)
                 : respond(session, proposal, ReviewScope.HEADER, new ReviewVerdict(findings, List.of()));
-    }
-
-    private Optional<ReviewResponse> signAgain(
-            SqlSession session, EpochTransactionRules epochContext, Header header, ReviewResponse previous) {
-        Optional<ReviewResponse> renewed = self.keys(epochContext.epoch())
-                .map(keys -> self.sign(keys, previous.signedBytes(header.consortium())))
-                .map(signature -> previous.fold(
-                        old -> new ReviewResponse.Approval(
-                                old.change(), self.id(), old.basis(), old.remarks(), signature),
-                        old -> new ReviewResponse.Refusal(old.change(), self.id(), old.reasons(), signature)));
-        renewed.ifPresent(new ReviewResponseTable(session)::replaceOwn);
-        return renewed;
     }
 
     /**

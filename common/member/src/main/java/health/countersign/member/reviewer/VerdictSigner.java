@@ -4,6 +4,7 @@ import health.countersign.domain.BoundedMap;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
@@ -50,6 +51,18 @@ final class VerdictSigner {
         unsigned.remove(proposal.id());
         response.ifPresent(new ReviewResponseTable(session)::addOwn);
         return response;
+    }
+
+    /** Signs and stores an earlier response again, after a key rotation. */
+    Optional<ReviewResponse> signAgain(SqlSession session, Epoch epoch, Header header, ReviewResponse previous) {
+        Optional<ReviewResponse> renewed = self.keys(epoch)
+                .map(keys -> self.sign(keys, previous.signedBytes(header.consortium())))
+                .map(signature -> previous.fold(
+                        old -> new ReviewResponse.Approval(
+                                old.change(), self.id(), old.basis(), old.remarks(), signature),
+                        old -> new ReviewResponse.Refusal(old.change(), self.id(), old.reasons(), signature)));
+        renewed.ifPresent(new ReviewResponseTable(session)::replaceOwn);
+        return renewed;
     }
 
     private static List<ReviewFinding> limited(List<ReviewFinding> findings) {

@@ -33,7 +33,7 @@ public final class StoreSnapshot implements Closeable {
     private static final int ROWS_PER_CHECK = 100;
 
     /** The first version of the read model that records which of its missing files it once had. */
-    private static final int HELD_BEFORE_VERSION = 45;
+    private static final int HELD_BEFORE_VERSION = 44;
 
     private final ReadModelDatabaseSettings settings;
     private final Map<StorePart, Connection> connections = new EnumMap<>(StorePart.class);

@@ -42,6 +42,7 @@ final class LateLabelScenario implements Scenario {
             Marker marker = patient.marker(format)
                     .readBy(AUTHOR)
                     .labeledAfterReaching(HOSPITAL)
+                    .allow(Set.of(Exposure.ESCROW), HOSPITAL)
                     .allow(Set.of(Exposure.KAFKA), CLINIC);
             entries.add(format.share(patient, marker));
         }
