@@ -37,9 +37,13 @@ final class VaultConnection implements AutoCloseable {
     private static final long PROBE_MILLIS = 250;
     private static final Logger LOG = LoggerFactory.getLogger(VaultConnection.class);
 
-    /** A separate event loop, so that a busy service neither delays signatures nor causes false timeouts. */
-    private final Vertx vertx =
-            Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setUseDaemonThread(true));
+    /**
+     * A separate event loop, so that a busy service neither delays signatures nor causes false timeouts. Another thread
+     * creates it, because Vert.x logs a warning if one of its own threads does.
+     */
+    private final Vertx vertx = CompletableFuture.supplyAsync(
+                    () -> Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setUseDaemonThread(true)))
+            .join();
 
     private final VaultSettings settings;
     private final Duration timeout;

@@ -1,7 +1,7 @@
 package health.countersign.lab.years;
 
-import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.client.Change;
@@ -11,7 +11,7 @@ import health.countersign.lab.years.MemberApiDriver.Card;
 import health.countersign.lab.years.MemberApiDriver.ServiceResponse;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @LongRunning
 class KeyServiceSpeedIT {
-    private static final int CLIENTS = 16;
-    private static final int CHANGES_PER_CLIENT = Integer.getInteger("changes", 2_400) / CLIENTS;
+    private static final int CLIENTS = 64;
+    private static final Duration PHASE = Duration.ofSeconds(Integer.getInteger("seconds", 20));
     private static final List<String> PARTIES = List.of("clinic", "ward");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -75,29 +75,35 @@ class KeyServiceSpeedIT {
         List<Card> cards = inParallel(client -> author.open(PARTIES.toArray(String[]::new)));
 
         long start = System.nanoTime();
-        List<List<String>> changes = inParallel(client -> write(author, cards.get(client)));
-        changes.forEach(own -> author.awaitCommitted(own.get(own.size() - 1)));
-        double rate = 1e9 * CLIENTS * CHANGES_PER_CLIENT / (System.nanoTime() - start);
+        List<Integer> committed = inParallel(client -> write(author, cards.get(client), start));
+        double rate = 1e9 * committed.stream().mapToInt(Integer::intValue).sum() / (System.nanoTime() - start);
         System.out.printf(Locale.ROOT, "throughput: %s, %.0f changes/s%n", phase, rate);
         return rate;
     }
 
-    /** Uses one token for all requests, because the cost of issuing tokens would hide the cost of signing. */
-    private static List<String> write(MemberApiDriver author, Card card) {
+    /**
+     * Commits one change after another until the phase ends, and returns their number. It neither polls nor issues a
+     * token for each request, because that cost would hide the cost of signing.
+     */
+    private static int write(MemberApiDriver author, Card card, long start) {
         String token = author.token();
-        List<String> changes = new ArrayList<>();
-        while (changes.size() < CHANGES_PER_CLIENT) {
+        int committed = 0;
+        while (System.nanoTime() - start < PHASE.toNanos()) {
             Change change = Change.of("seen")
                     .entry(FhirSamples.observation(UUID.randomUUID().toString(), card.patient(), 70));
             ServiceResponse response = author.submit(card.path() + "/changes", change, token);
             if (response.status() == 503) {
-                response = until(
-                        () -> author.submit(card.path() + "/changes", change, token), next -> next.status() != 503);
+                response = await().pollInterval(Duration.ofSeconds(1))
+                        .atMost(MultiHostConsortium.TIMEOUT)
+                        .until(
+                                () -> author.submit(card.path() + "/changes", change, token),
+                                next -> next.status() != 503);
             }
             assertThat(response.status()).as(response.body()).isEqualTo(202);
-            changes.add(response.json().getString("change"));
+            author.awaitCommitted(response.json().getString("change"), token);
+            committed++;
         }
-        return changes;
+        return committed;
     }
 
     private <T> List<T> inParallel(IntFunction<T> work) {

@@ -155,6 +155,14 @@ record MemberApiDriver(String id, Path directory, int port) {
         });
     }
 
+    /** Waits for a commit with a single request, unless the change is slow or was replaced. */
+    void awaitCommitted(String change, String token) {
+        ServiceResponse report = send(request("/v1/proposals/" + change).header("prefer", "wait=20"), token);
+        if (!"committed".equals(report.json().getString("state"))) {
+            awaitCommitted(change);
+        }
+    }
+
     private ServiceResponse latest(String change) {
         ServiceResponse report = get("/v1/proposals/" + change);
         return report.json().containsKey("replacedBy") ? latest(report.json().getString("replacedBy")) : report;
