@@ -95,7 +95,7 @@ final class VaultConnection implements AutoCloseable {
     private Reply exchange(Function<Map<String, String>, Future<Reply>> request, Map<String, String> headers) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         vertx.runOnContext(v -> Future.succeededFuture(headers)
-                .compose(request::apply)
+                .compose(request)
                 .onSuccess(reply::complete)
                 .onFailure(reply::completeExceptionally));
         try {
