@@ -42,7 +42,7 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - if: matrix.shard == 'ledger' || matrix.shard == 'operator'
+      - if: matrix.shard == 'ledger' || matrix.shard == 'operator' || matrix.shard == 'vault'
         uses: mamba-org/setup-micromamba@v3
       - name: Build the base image, which needs root
         if: matrix.shard == 'images' || matrix.shard == 'kubernetes'
