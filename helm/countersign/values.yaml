@@ -107,7 +107,7 @@ notification:
     requests: {cpu: 100m, memory: 1Gi}
     limits: {memory: 1Gi}
 
-# Defaults for each organization's HL7 v2 and X12 gateway. An entry in 'organizations' can override them.
+# Defaults for each organization's HL7 v2, C-CDA and X12 gateway. An entry in 'organizations' can override them.
 gateway:
   enabled: false
   host: ""

@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>countersign-gateway</artifactId>
-  <name>Countersign: HL7 v2 and X12 gateway</name>
+  <name>Countersign: HL7 v2, C-CDA and X12 gateway</name>
 
   <dependencies>
     <dependency>

@@ -2,7 +2,7 @@ package health.countersign.gateway;
 
 import health.countersign.platform.Launcher;
 
-/** The entry point of the gateway, which connects HL7 v2 and X12 systems to an organization's FHIR service. */
+/** The entry point of the gateway, which connects HL7 v2, C-CDA and X12 systems to an organization's FHIR service. */
 public final class GatewayMain {
     private GatewayMain() {}
 

@@ -39,8 +39,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs HL7 v2 and X12 gateways in this JVM for a consortium on this machine. The methods block, so do not call them on
- * an event loop.
+ * Runs HL7 v2, C-CDA and X12 gateways in this JVM for a consortium on this machine. The methods block, so do not call
+ * them on an event loop.
  */
 public final class LocalGatewayRunner implements AutoCloseable {
     private static final YAMLMapper YAML = new YAMLMapper();

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Creates the files of an organization's HL7 v2 and X12 gateway: its settings, the key that encrypts its stored
+ * Creates the files of an organization's HL7 v2, C-CDA and X12 gateway: its settings, the key that encrypts its stored
  * messages, and a key for signing access tokens.
  */
 public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, OrganizationId organization) {

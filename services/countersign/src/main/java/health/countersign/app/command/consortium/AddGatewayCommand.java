@@ -16,13 +16,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code countersign consortium add-gateway}: creates the settings and keys of an organization's HL7 v2 and X12
+ * {@code countersign consortium add-gateway}: creates the settings and keys of an organization's HL7 v2, C-CDA and X12
  * gateway.
  */
 @Command(
         name = "add-gateway",
         description = {
-            "Prepares an organization's gateway for HL7 v2 and X12.",
+            "Prepares an organization's gateway for HL7 v2, C-CDA and X12.",
             "Creates gateway.yaml in the organization's folder, with one key that encrypts stored"
                     + " messages and one that signs access tokens. Also configures the organization's service to"
                     + " accept these tokens, and to find a gateway on the same machine."
