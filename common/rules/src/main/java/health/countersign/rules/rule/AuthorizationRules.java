@@ -34,7 +34,7 @@ final class AuthorizationRules {
                         && !review.confirmsTime(entry));
     }
 
-    /** An identical version is allowed, because it makes an entry confidential (ADR 81). */
+    /** An identical version is allowed, because it makes an entry confidential (ADR 59). */
     static ReviewRule notRewritten() {
         return forEntries(
                 "authorization-rewritten",
