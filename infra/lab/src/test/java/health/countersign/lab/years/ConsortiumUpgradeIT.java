@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the upgrade steps of docs/how-to/operations.md for a consortium that an earlier release has founded. All
- * three organizations submit changes throughout, and one subscriber follows the event stream.
+ * Follows the upgrade steps of docs/how-to/upgrade.md for a consortium that an earlier release has founded. All three
+ * organizations submit changes throughout, and one subscriber follows the event stream.
  */
 @LongRunning
 class ConsortiumUpgradeIT {
