@@ -94,6 +94,12 @@ record SecurityReporter(
                         "keys",
                         "The signing keys are in a key service, but an administrator can copy decryption keys from the"
                                 + " key files or the database. Run 'keys protect'.");
+            case INVALID ->
+                SecurityCheck.unsafe(
+                        "keys",
+                        "A transit key is missing or can be copied, or the settings under 'vault' are missing. The"
+                                + " service's log names the cause. Correct it before the next restart.");
+            case UNKNOWN -> SecurityCheck.unknown("keys", "The key service is unavailable or denies access.");
             case KEY_SERVICE ->
                 SecurityCheck.ok("keys", "A key service holds the signing keys and protects the decryption keys.");
         };

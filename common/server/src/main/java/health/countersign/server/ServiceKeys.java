@@ -3,6 +3,7 @@ package health.countersign.server;
 import health.countersign.consortium.keys.DatabaseKeyFile;
 import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.consortium.keys.KeyRing;
+import health.countersign.consortium.vault.KeyServiceException;
 import health.countersign.consortium.vault.TransitClient;
 import health.countersign.domain.Organization;
 import health.countersign.ledger.Ed25519;
@@ -79,16 +80,25 @@ final class ServiceKeys implements AutoCloseable {
         }
     }
 
-    /** Reports how the keys are protected. The key service need not be available. */
+    /** Reports how the keys are protected. An administrator can make a transit key exportable at any time. */
     Future<KeyCustody> custody(LocalMember self) {
         return vertx.executeBlocking(() -> inspect(self.epoch().currentOrFormerMember(self.id())), false);
     }
 
     private KeyCustody inspect(Optional<Organization> own) throws IOException {
-        if (directory.transit().isEmpty()
-                || own.isEmpty()
-                || !directory.signsInKeyService(own.get().keys())) {
+        if (own.isEmpty() || !directory.signsInKeyService(own.get().keys())) {
             return KeyCustody.FILES;
+        }
+        try {
+            new DatabaseKeyFile(directory).read();
+            if (directory.ring().of(own.get().keys()).isEmpty()) {
+                return KeyCustody.INVALID;
+            }
+        } catch (KeyServiceException invalid) {
+            LOG.atError().addKeyValue("failure", invalid.getMessage()).log("the keys failed their security check");
+            return KeyCustody.INVALID;
+        } catch (SignerUnavailableException outage) {
+            return KeyCustody.UNKNOWN;
         }
         return directory.hasPlainWrappingKeys() || cipher.dataKeyId().isEmpty()
                 ? KeyCustody.SIGNING_ONLY

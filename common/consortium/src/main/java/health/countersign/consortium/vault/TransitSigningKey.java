@@ -7,7 +7,7 @@ import health.countersign.ledger.SigningKey;
 import health.countersign.platform.http.SignerUnavailableException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -26,7 +26,9 @@ final class TransitSigningKey implements SigningKey {
     private final TransitKey key;
     private final PublicKey publicKey;
     private final SignatureVerifier verifier;
-    private final AtomicBoolean failing = new AtomicBoolean();
+
+    /** The message of the last failure, or null while the key signs. Each new cause is logged once. */
+    private final AtomicReference<String> lastFailure = new AtomicReference<>();
 
     TransitSigningKey(TransitClient transit, TransitKey key, PublicKey publicKey, SignatureVerifier verifier) {
         this.transit = transit;
@@ -51,14 +53,14 @@ final class TransitSigningKey implements SigningKey {
             return List.of();
         }
         List<Signature> signatures = call(() -> verify(messages, transit.sign(key, messages)));
-        failing.set(false);
+        lastFailure.set(null);
         return signatures;
     }
 
     /** Signs a probe only after a failure, so that health checks do not fill the audit log with signing requests. */
     @Override
     public void requireAvailable() {
-        if (failing.get() || !call(() -> transit.exists(key))) {
+        if (lastFailure.get() != null || !call(() -> transit.exists(key))) {
             sign(PROBE);
         }
     }
@@ -79,7 +81,7 @@ final class TransitSigningKey implements SigningKey {
         try {
             return request.get();
         } catch (KeyServiceException | SignerUnavailableException failure) {
-            if (!failing.getAndSet(true)) {
+            if (!failure.getMessage().equals(lastFailure.getAndSet(failure.getMessage()))) {
                 LOG.atWarn()
                         .addKeyValue("key", key.name())
                         .addKeyValue("failure", failure.getMessage())

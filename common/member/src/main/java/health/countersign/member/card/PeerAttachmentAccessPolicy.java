@@ -104,7 +104,9 @@ public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
         if (CardRestrictions.forAuthor(session, header.card(), now, Set.of()).applyTo(organization)) {
             return false;
         }
-        return new CardTable(session)
+        // An author that has handed the card over can still recover its own files.
+        return header.author().equals(organization)
+                || new CardTable(session)
                         .expectedParties(header.card())
                         .filter(parties -> self.epoch().isParty(parties, organization))
                         .isPresent()

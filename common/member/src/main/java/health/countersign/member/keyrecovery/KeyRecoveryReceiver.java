@@ -25,7 +25,6 @@ import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.ledger.SectionKeyTable;
-import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
@@ -168,12 +167,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
         if (proposals.state(proposal.id()).isPresent()) {
             proposals.reopen(proposal.id(), ciphertext);
         } else {
-            proposals.add(
-                    proposal,
-                    ProposalState.COMMITTED,
-                    ContentState.WAITING,
-                    Optional.of(appended),
-                    Optional.of(ciphertext));
+            proposals.addRecovered(proposal, ciphertext, appended);
         }
         new CommittedContentApplier(self, session, now).materialize(proposal);
         Header header = proposal.header();

@@ -21,6 +21,7 @@ import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -39,7 +40,18 @@ public final class MissingDataRecoveryService {
     private static final long FIRST_TURN_MILLIS = 1_000;
 
     private static final long TURN_MILLIS = 10_000;
+    private static final long PAST_TURN_MILLIS = 15_000;
     private static final Logger LOG = LoggerFactory.getLogger(MissingDataRecoveryService.class);
+
+    /** The ways in which this organization responds to a request. */
+    private record ResponsePlan(OptionalInt rank, boolean pastChanges, boolean escrowCopies) {
+        static ResponsePlan of(MissingKeyAndContentProvider provider, KeyRequest request) {
+            return new ResponsePlan(
+                    provider.responderRank(request),
+                    provider.mayReturnPastChanges(request),
+                    provider.hasEscrowCopies(request));
+        }
+    }
 
     private final LocalMember self;
     private final MemberServiceDependencies memberContext;
@@ -53,6 +65,9 @@ public final class MissingDataRecoveryService {
     private final KeyResponseQueue restrictedResponses;
 
     private final KeyResponseQueue escrowResponses;
+
+    /** The responses from or to a former party. They follow the first two turns, and are not canceled either. */
+    private final KeyResponseQueue pastResponses;
 
     private String group;
     private BooleanSupplier caughtUp;
@@ -82,6 +97,8 @@ public final class MissingDataRecoveryService {
         this.restrictedResponses = new KeyResponseQueue(
                 memberContext.vertx(),
                 request -> sendChanges(request, provider -> provider.restrictedChanges(request)));
+        this.pastResponses = new KeyResponseQueue(
+                memberContext.vertx(), request -> respond(request).onSuccess(sent -> restrictedResponses.add(request)));
         this.escrowResponses = new KeyResponseQueue(
                 memberContext.vertx(), request -> sendChanges(request, provider -> provider.escrowCopies(request)));
     }
@@ -104,6 +121,7 @@ public final class MissingDataRecoveryService {
         keyResponses.stop();
         restrictedResponses.stop();
         escrowResponses.stop();
+        pastResponses.stop();
         return consumer == null ? Future.succeededFuture() : consumer.close();
     }
 
@@ -187,19 +205,21 @@ public final class MissingDataRecoveryService {
     private Future<Void> onRequest(KeyRequest request) {
         return memberContext
                 .store()
-                .read(session -> provider(session).responderRank(request))
-                .onSuccess(turn -> turn.ifPresent(rank -> {
-                    scheduleResponse(request, rank);
-                    restrictedResponses.add(request);
-                }))
-                .compose(turn ->
-                        memberContext.store().read(session -> provider(session).hasEscrowCopies(request)))
-                .onSuccess(held -> {
-                    if (held) {
-                        escrowResponses.add(request);
-                    }
-                })
+                .read(session -> ResponsePlan.of(provider(session), request))
+                .onSuccess(plan -> schedule(plan, request))
                 .mapEmpty();
+    }
+
+    private void schedule(ResponsePlan plan, KeyRequest request) {
+        if (plan.rank().isPresent()) {
+            scheduleResponse(request, plan.rank().getAsInt());
+            restrictedResponses.add(request);
+        } else if (plan.pastChanges()) {
+            pastResponses.addAfter(PAST_TURN_MILLIS, request);
+        }
+        if (plan.escrowCopies()) {
+            escrowResponses.add(request);
+        }
     }
 
     private Future<Void> importRecord(int lane, DecodedKafkaRecord record) {

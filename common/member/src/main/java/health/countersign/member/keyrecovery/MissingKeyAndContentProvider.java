@@ -17,6 +17,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.Wrap;
 import health.countersign.domain.Wrap.Purpose;
+import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.card.RestrictedEntryAccess;
@@ -79,6 +80,24 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
         return index < 0 ? OptionalInt.empty() : OptionalInt.of(Math.floorMod(index - first, others.size()));
     }
 
+    /**
+     * Returns whether this organization may return the changes of which the requester was a party. This applies even if
+     * either organization has left the card since, unless the patient has restricted sharing with the requester.
+     */
+    boolean mayReturnPastChanges(KeyRequest request) {
+        return !request.reader().equals(self.id())
+                && self.visibleParties(session, request.card()).isPresent()
+                && self.document().reads(self.id(), request.section())
+                && self.document().reads(request.reader(), request.section())
+                && !CardRestrictions.forAuthor(session, request.card(), now, Set.of())
+                        .applyTo(request.reader())
+                && isAuthentic(request);
+    }
+
+    private boolean wasParty(OrganizationId reader, Proposal change) {
+        return self.epoch().isParty(change.header().parties(), reader);
+    }
+
     private boolean isEntitled(KeyRequest request, List<OrganizationId> readers) {
         return (readers.contains(request.reader()) || hasConsent(request)) && isAuthentic(request);
     }
@@ -106,7 +125,8 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
     Optional<RecoveryPayload> respond(KeyRequest request) {
         Epoch epoch = self.epoch();
         Optional<OnlinePrivateKeys> own = self.keys(epoch);
-        if (own.isEmpty() || responderRank(request).isEmpty()) {
+        boolean current = responderRank(request).isPresent();
+        if (own.isEmpty() || !(current || mayReturnPastChanges(request))) {
             // Do not respond, because this organization no longer has the keys or the permission to do so. Responses
             // are sent after a delay, during which keys and access rights can change.
             return Optional.empty();
@@ -116,7 +136,8 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
         Organization reader = epoch.document().organization(request.reader()).orElseThrow();
         PeerHistoryAccessPolicy historyAccess = new PeerHistoryAccessPolicy(self, session, request.card());
         List<List<Event>> keys = historyAccess.keyChanges(request.section()).stream()
-                .filter(keyChange -> historyAccess.grantsAccess(keyChange, request.reader()))
+                .filter(keyChange ->
+                        current ? historyAccess.grantsAccess(keyChange, reader.id()) : wasParty(reader.id(), keyChange))
                 .flatMap(keyChange -> keyRecord(keyChange, wrapper, reader).stream())
                 .toList();
         return keys.isEmpty() ? Optional.empty() : Optional.of(new RecoveryPayload(keys, contents(request)));
@@ -144,7 +165,8 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
         Epoch epoch = self.epoch();
         Optional<OnlinePrivateKeys> own = self.keys(epoch);
         Map<ChangeId, List<Event>> records = new LinkedHashMap<>();
-        if (own.isEmpty() || responderRank(request).isEmpty()) {
+        boolean current = responderRank(request).isPresent();
+        if (own.isEmpty() || !(current || mayReturnPastChanges(request))) {
             return records;
         }
         KeyWrapper wrapper =
@@ -153,8 +175,9 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
         Set<ChangeId> restricted = new RestrictedChangeTable(session).of(request.card());
         int bytes = 0;
         for (ChangeId change : request.contents()) {
-            Optional<Bytes> key =
-                    restricted.contains(change) && bytes <= MAX_BYTES ? keyFor(change, reader.id()) : Optional.empty();
+            Optional<Bytes> key = restricted.contains(change) && bytes <= MAX_BYTES
+                    ? keyFor(change, reader.id(), current)
+                    : Optional.empty();
             Optional<ContentGiven> content = key.flatMap(held -> content(change));
             if (content.isPresent()) {
                 Wrap wrap =
@@ -195,11 +218,13 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
         return held.isEmpty() || isAuthentic(request) ? held : List.of();
     }
 
-    private Optional<Bytes> keyFor(ChangeId change, OrganizationId reader) {
+    private Optional<Bytes> keyFor(ChangeId change, OrganizationId reader, boolean current) {
         return new CommittedChangeTable(session)
                 .find(change)
-                .filter(committed -> new RestrictedEntryAccess(self, session)
-                        .mayRead(committed.evidence().proposal(), reader, now))
+                .map(committed -> committed.evidence().proposal())
+                .filter(committed -> current
+                        ? new RestrictedEntryAccess(self, session).mayRead(committed, reader, now)
+                        : wasParty(reader, committed) && !committed.header().isWithheldFrom(reader))
                 .flatMap(committed -> new RestrictedChangeTable(session).key(change));
     }
 

@@ -2,7 +2,9 @@ package health.countersign.member.restriction;
 
 import static health.countersign.member.InMemoryConsortium.NOW;
 import static health.countersign.member.InMemoryConsortium.observation;
+import static health.countersign.member.restriction.RestrictionFixtures.exclusion;
 import static health.countersign.member.restriction.RestrictionFixtures.labeled;
+import static health.countersign.member.restriction.RestrictionFixtures.naming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
@@ -24,6 +26,7 @@ import health.countersign.store.entry.EscrowTable;
 import health.countersign.store.entry.FileDeletionCandidateTable;
 import health.countersign.store.entry.MissingDataRepository;
 import health.countersign.store.entry.MissingDataRepository.Counts;
+import health.countersign.store.proposal.OrganizationLastActivityTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,6 +75,58 @@ class EscrowTest extends RestrictionTestBase {
         exchangeKeys();
 
         assertThat(member(A).names(card)).contains(NOTE.name());
+    }
+
+    @Test
+    void formerPartyRecoversWhatItHadButNothingLater() throws Exception {
+        openCard(A, B);
+        commit(update(A, NOTE));
+        commit(update(A, SCAN));
+        commit(update(A, naming("active", B, "R")));
+        commit(update(A, labeled("R", observation("named", "final"))));
+        commit(handover(A, true, B, CLINIC));
+        ProposalSubmitted later = consortium.proposeAndCommit(B, update(B, observation("later", "final")));
+        ledger.add(later);
+
+        consortium.loseDatabase(A, ledger);
+        exchangeKeys();
+
+        assertThat(member(A).names(card)).contains(NOTE.name(), SCAN.name(), "Observation/named");
+        assertThat(missing(A, NOW).changes()).isZero();
+        assertThat(fetchers(B)).contains(A);
+        assertThat(canDecrypt(A, later)).isFalse();
+    }
+
+    @Test
+    void excludedFormerPartyRecoversNoKeys() throws Exception {
+        openCard(A, B);
+        ProposalSubmitted shared = commit(update(A, SCAN));
+        commit(handover(A, true, B, CLINIC));
+        ledger.add(consortium.proposeAndCommit(B, update(B, exclusion("active", A))));
+
+        consortium.loseDatabase(A, ledger);
+        exchangeKeys();
+
+        assertThat(canDecrypt(A, shared)).isFalse();
+        assertThat(fetchers(B)).doesNotContain(A);
+    }
+
+    @Test
+    void formerPartyReturnsAVersionThatTheLateReaderLacks() throws Exception {
+        openCard(A, B);
+        commit(update(A, observation("note", "final")));
+        commit(update(A, NOTE));
+        commit(handover(A, true, A, CLINIC));
+        exchangeKeys();
+
+        consortium.loseDatabase(A, ledger);
+        exchangeKeys();
+
+        assertThat(missing(A, NOW).changes()).isZero();
+        List<ChangeId> unanswered = member(A)
+                .read(session ->
+                        new OrganizationLastActivityTable(session).after(0, Instant.EPOCH, NOW.plusSeconds(60), 9));
+        assertThat(unanswered).as("recovered changes await no review").isEmpty();
     }
 
     @Test

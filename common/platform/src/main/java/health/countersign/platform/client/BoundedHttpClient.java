@@ -111,6 +111,8 @@ public final class BoundedHttpClient {
                 .request(options)
                 .compose(request -> request.send()
                         .compose(response -> {
+                            // Without a handler, Vert.x logs the reset of an unread response as an error.
+                            response.exceptionHandler(reset -> {});
                             status.accept(response.statusCode());
                             if (RedirectException.isRedirect(response.statusCode())) {
                                 return Future.failedFuture(

@@ -8,6 +8,7 @@ import health.countersign.store.engine.PostgresSettings;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StorePart;
+import health.countersign.store.entry.MissingDataRepository;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -32,8 +34,8 @@ public final class StoreSnapshot implements Closeable {
     private static final int BUSY_TIMEOUT_MILLIS = 30_000;
     private static final int ROWS_PER_CHECK = 100;
 
-    /** The first version of the read model that records which of its missing files it once had. */
-    private static final int HELD_BEFORE_VERSION = 44;
+    /** The first version of the read model that tracks its lost changes and files. */
+    private static final int MISSING_DATA_VERSION = 44;
 
     private final ReadModelDatabaseSettings settings;
     private final Map<StorePart, Connection> connections = new EnumMap<>(StorePart.class);
@@ -168,6 +170,13 @@ public final class StoreSnapshot implements Closeable {
                 : List.of();
     }
 
+    /** Returns whether committed changes are missing for longer than a recovery takes, without an acknowledgment. */
+    public boolean hasOverdueChanges(Instant now) throws IOException {
+        SqlSession session = session(StorePart.READ_MODEL);
+        return StorePart.version(session) >= MISSING_DATA_VERSION
+                && new MissingDataRepository(session, now).hasOverdueChanges();
+    }
+
     /** Returns whether a file is among the {@link #attachmentFiles}. */
     public boolean expectsAttachmentFile(String organization, Digest file) throws IOException {
         String query = "SELECT file " + expectedReferences()
@@ -183,7 +192,7 @@ public final class StoreSnapshot implements Closeable {
      * its files from the start.
      */
     private String expectedReferences() throws IOException {
-        boolean recorded = StorePart.version(session(StorePart.READ_MODEL)) >= HELD_BEFORE_VERSION;
+        boolean recorded = StorePart.version(session(StorePart.READ_MODEL)) >= MISSING_DATA_VERSION;
         return """
                 FROM attachments a WHERE (a.state = 'held' OR (a.state = 'wanted' AND EXISTS (SELECT 1 FROM proposals p
                     WHERE p.ord = a.ord AND p.state = 'committed' AND (p.author = ?%s))))

@@ -64,6 +64,11 @@ public record MissingDataRepository(SqlSession session, Instant now) {
                 limit);
     }
 
+    public boolean hasOverdueChanges() {
+        return session.exists(
+                "SELECT 1 FROM missing_contents WHERE noticed <= ? AND acknowledged = 0 LIMIT 1", overdueIfNoticedBy());
+    }
+
     /** Starts the clock of the changes that have gone missing since the last call. */
     public void noticeChanges() {
         session.update("UPDATE missing_contents SET noticed = ? WHERE noticed IS NULL", now.toEpochMilli());

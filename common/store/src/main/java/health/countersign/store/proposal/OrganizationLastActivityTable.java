@@ -1,5 +1,7 @@
 package health.countersign.store.proposal;
 
+import static health.countersign.processes.Eventually.until;
+
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.store.engine.SqlSession;
@@ -27,7 +29,7 @@ public record OrganizationLastActivityTable(SqlSession session) {
         return session.one(
                 "SELECT p.ord, p.appended, a.appended FROM proposals p"
                         + " LEFT JOIN answers a ON a.change_id = p.change_id AND a.organization = ?"
-                        + " WHERE p.ord > (SELECT MAX(ord) FROM proposals) - ? AND p.appended > 0"
+                        + " WHERE p.ord > (SELECT MAX(ord) FROM proposals) - ? AND p.appended > 0 AND p.recovered = 0"
                         + " AND (p.author = ? OR a.change_id IS NOT NULL) ORDER BY p.ord DESC LIMIT 1",
                 row -> new LastSeen(row.getLong(1), Instant.ofEpochMilli(Math.max(row.getLong(2), row.getLong(3)))),
                 organization.value(),
@@ -44,7 +46,8 @@ public record OrganizationLastActivityTable(SqlSession session) {
         long newest = session.one("SELECT MAX(ord) FROM proposals", row -> row.getLong(1))
                 .orElse(0L);
         return session.list(
-                "SELECT change_id FROM proposals WHERE ord > ? AND appended > ? AND appended < ? ORDER BY ord LIMIT ?",
+                "SELECT change_id FROM proposals WHERE recovered = 0"
+                        + " AND ord > ? AND appended > ? AND appended < ? ORDER BY ord LIMIT ?",
                 row -> new ChangeId(row.getString(1)),
                 Math.max(ord, newest - MAX_SCANNED),
                 from.toEpochMilli(),

@@ -1,5 +1,7 @@
 package health.countersign.store.proposal;
 
+import static health.countersign.processes.Eventually.until;
+
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -216,6 +218,14 @@ public record ProposalTable(SqlSession session) {
             session.one("SELECT ord FROM proposals WHERE change_id = ?", row -> row.getLong(1), change)
                     .ifPresent(ord -> new TouchVersionTable(session).addPending(proposal, ord));
         }
+    }
+
+    /** Stores a committed change whose content another organization has sent at the given time. */
+    public void addRecovered(Proposal proposal, Bytes ciphertext, Instant sent) {
+        add(proposal, ProposalState.COMMITTED, ContentState.WAITING, Optional.of(sent), Optional.of(ciphertext));
+        session.update(
+                "UPDATE proposals SET recovered = 1 WHERE change_id = ?",
+                proposal.id().hex());
     }
 
     public void markEndorsed(ChangeId change) {

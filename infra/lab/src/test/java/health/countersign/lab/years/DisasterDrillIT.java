@@ -69,6 +69,9 @@ class DisasterDrillIT {
             consortium.succeed("keys generate-backup --out @recipient --offline @identity");
             consortium.succeed("backup %s --recipient @recipient --out @backups".formatted(folder(VICTIM)));
             writeEveryKind(early);
+            Card left = victim.open();
+            writeEveryKind(left);
+            consortium.succeed("handover %s --dir @%s --remove %s --wait 180".formatted(left.id(), HOLDER, VICTIM));
             Card late = victim.open(VICTIM, HOLDER);
             writeEveryKind(late);
             String erasedFile = addScan(late, true);
@@ -81,6 +84,10 @@ class DisasterDrillIT {
             eventually(() -> consortium.run(MISSING_DATA).is(ExitCode.OK, "0 cards"));
             assertThat(consortium.driver(HOLDER).get("/fhir/Binary/" + lastFile).status())
                     .isEqualTo(404);
+            assertThat(consortium
+                            .succeed("history %s --dir @%s".formatted(late.id(), VICTIM))
+                            .text())
+                    .containsSubsequence("(identity)", "(medical)");
             consortium.driver(HOLDER).awaitEntries(late, victim.addObservation(late));
             assertLossIsReported(late, lastFile);
             assertErasureReachesEscrow(late, erasedFile);

@@ -101,6 +101,8 @@ class KeyServiceIT {
         VerifierOutput verdict =
                 IndependentVerifier.check(root.resolve("pack.zip"), root.resolve("lab/consortium.json"));
         assertThat(verdict.exit()).as("%s", verdict.lines()).isZero();
+        exportableKeyIsReportedWithoutARestart();
+        rotationNeedsTheServicesSettings();
     }
 
     private void found() throws IOException {
@@ -128,6 +130,22 @@ class KeyServiceIT {
             wardVault.writeServiceToken(consortium.settings(step.group(2), LabProgramKind.MEDICAL));
         }
         return command + wardVault.option();
+    }
+
+    private void exportableKeyIsReportedWithoutARestart() throws IOException {
+        Path seal = consortium.settings("ward", LabProgramKind.MEDICAL).resolveSibling("keys/seal.key");
+        wardVault.administer("POST", VaultServer.keyPath(seal, "seal") + "/config", JsonObject.of("exportable", true));
+        assertThat(keysCheck("ward")).contains("missing or can be copied");
+    }
+
+    private void rotationNeedsTheServicesSettings() {
+        consortium.awaitVersion("lab");
+        String draft = consortium
+                .succeed("consortium amend --dir @lab --new-keys" + wardVault.option())
+                .fingerprint();
+        consortium
+                .run("consortium agree @lab/amendment.json --dir @lab --fingerprint " + draft)
+                .is(1, "no section 'vault'");
     }
 
     private void rotateDuringWrites() throws Exception {

@@ -7,6 +7,7 @@ import health.countersign.domain.Digest;
 import health.countersign.gateway.journal.JournalBackup;
 import health.countersign.notification.stream.NotificationAuditLogFile;
 import health.countersign.store.backup.SnapshotObsoleteException;
+import health.countersign.store.backup.StoreSnapshot;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -27,8 +28,9 @@ public final class BackupWriter {
      * A backup that has been written.
      *
      * @param missingFiles the attachment files that belong in the backup, but were missing or damaged
+     * @param lacksChanges whether the service lacks committed changes, which an older backup may have
      */
-    public record Result(Path file, List<Digest> missingFiles) {
+    public record Result(Path file, List<Digest> missingFiles, boolean lacksChanges) {
         public boolean isComplete() {
             return missingFiles.isEmpty();
         }
@@ -92,9 +94,16 @@ public final class BackupWriter {
                 bytes.force(true);
             }
             Path file = missing.isEmpty() ? target.file(time) : target.incompleteFile(time);
-            return new Result(Files.move(partial, file), missing);
+            boolean lacksChanges = parts.contains(BackupPart.SERVICE) && hasOverdueChanges(time);
+            return new Result(Files.move(partial, file), missing, lacksChanges);
         } finally {
             Files.deleteIfExists(partial);
+        }
+    }
+
+    private boolean hasOverdueChanges(Instant now) throws IOException {
+        try (StoreSnapshot snapshot = StoreSnapshot.open(folder.store())) {
+            return snapshot.hasOverdueChanges(now);
         }
     }
 

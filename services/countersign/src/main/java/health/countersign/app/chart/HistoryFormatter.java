@@ -7,8 +7,9 @@ import static health.countersign.fhir.reading.Texts.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.reading.ElementFormatter;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Formats all changes of a record, oldest first, with the entries that each change added or modified. */
 public final class HistoryFormatter {
@@ -45,10 +47,25 @@ public final class HistoryFormatter {
     public void write() {
         new ChartWarningFormatter(chart).writeTo(layout);
         chart.fetchForEachCard("history")
-                .flatMap(history -> history.path("changes").valueStream())
-                .sorted(Comparator.comparing(change -> change.path("at").asLong()))
+                .flatMap(history -> withSortTimes(history.path("changes")))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
                 .forEach(this::write);
         writeUncommitted(change -> true);
+    }
+
+    /**
+     * Pairs each change of a card with a time that preserves the ledger's order. A recovered change has the time of its
+     * recovery, and a missing one has none, so no change may sort after its successor.
+     */
+    private static Stream<Map.Entry<Long, JsonNode>> withSortTimes(JsonNode changes) {
+        Deque<Map.Entry<Long, JsonNode>> timed = new ArrayDeque<>();
+        long time = Long.MAX_VALUE;
+        for (int i = changes.size() - 1; i >= 0; i--) {
+            time = Math.min(time, changes.get(i).path("at").asLong(time));
+            timed.addFirst(Map.entry(time, changes.get(i)));
+        }
+        return timed.stream();
     }
 
     /** Writes the changes that were rejected or have expired. */
@@ -91,7 +108,13 @@ public final class HistoryFormatter {
 
     private void noteIfHidden(JsonNode change) {
         if (change.path("entries").isEmpty()) {
-            layout.remark("This organization is not allowed to read the content of this change.");
+            layout.remark(
+                    switch (text(change, "content")) {
+                        case "unavailable", "waiting" -> "The content of this change, or its key, is missing here.";
+                        case "damaged" -> "The content of this change is damaged.";
+                        case "erased" -> "The content of this change was erased.";
+                        default -> "This organization is not allowed to read the content of this change.";
+                    });
         }
     }
 

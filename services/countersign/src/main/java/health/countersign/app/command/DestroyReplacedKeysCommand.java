@@ -82,7 +82,7 @@ final class DestroyReplacedKeysCommand extends ServiceCommand {
         console.line("If your organization later loses its database, it must get each section's key from"
                 + " another organization that can read that section. If all those organizations also lose"
                 + " their databases, the section is lost. The escrow copies of your earlier restricted entries"
-+ " also become unusable. Back up your database.");
+                + " also become unusable. Back up your database.");
         if (!yes) {
             console.line("nothing was destroyed yet; to destroy the keys, run:");
             console.line("  "

@@ -14,7 +14,7 @@ public final class ExitCode {
     public static final int UNREACHABLE = 3;
     /** The exit code for a command that timed out while waiting for a result. The operation may still complete. */
     public static final int NOT_YET = 4;
-    /** The exit code for a backup that can be restored, but lacks attachment files. */
+    /** The exit code for a backup that can be restored, but lacks changes or attachment files. */
     public static final int INCOMPLETE = 5;
     /** The exit code for an internal error in this program. */
     public static final int INTERNAL_ERROR = 70;

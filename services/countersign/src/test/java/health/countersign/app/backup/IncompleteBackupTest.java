@@ -6,14 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import health.countersign.app.command.CommandResult;
 import health.countersign.app.console.ExitCode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
+import health.countersign.domain.Section;
 import health.countersign.store.Database;
 import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.entry.AttachmentTable;
+import health.countersign.store.entry.MissingDataRepository;
+import health.countersign.store.ledger.MissingContentTable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -74,6 +81,25 @@ class IncompleteBackupTest {
         assertThat(newest()).endsWith("Z.incomplete.age");
         restore("--check").is(ExitCode.INCOMPLETE, lacking);
         restore("--into @restored").is(ExitCode.OK, "and 1 attachment files", "lacks 4 attachment files");
+    }
+
+    @Test
+    void olderBackupsStayUntilMissingChangesAreAcknowledged() throws Exception {
+        CardId card = CardId.random();
+        database.write(session -> {
+                    new MissingContentTable(session).add(new ChangeId("ab".repeat(32)), card, Section.MEDICAL);
+                    new MissingDataRepository(session, Instant.EPOCH).noticeChanges();
+                    return null;
+                })
+                .join();
+
+        backUp("").is(ExitCode.INCOMPLETE, "countersign missing-data");
+        assertThat(out.files()).containsAll(OLD_BACKUPS);
+
+        Files.delete(root.resolve("out").resolve(newest()));
+        database.write(session -> new MissingDataRepository(session, Instant.EPOCH).acknowledge(card))
+                .join();
+        backUp("").is(ExitCode.OK, "deleted 2 backups");
     }
 
     @Test

@@ -32,3 +32,6 @@ ALTER TABLE attachments ADD COLUMN acknowledged INTEGER NOT NULL DEFAULT 0;
 -- 'lost' is 1 while no other organization provides a wanted file. 'held_before' is 1 if this organization once had it.
 ALTER TABLE attachments ADD COLUMN lost INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE attachments ADD COLUMN held_before INTEGER NOT NULL DEFAULT 0;
+
+-- 1 if the content came through key recovery. 'appended' is then the time of that response, not of the proposal.
+ALTER TABLE proposals ADD COLUMN recovered INTEGER NOT NULL DEFAULT 0;

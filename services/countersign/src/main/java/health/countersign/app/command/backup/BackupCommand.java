@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "0:The backup is complete.",
             "2:Invalid usage or settings.",
             "3:Cannot read the data or write the backup. No backup was deleted.",
-            "5:The backup was written, but lacks attachment files. No backup was deleted."
+            "5:The backup was written, but lacks files or changes. No backup was deleted."
         })
 public final class BackupCommand extends ConsoleCommand {
 
@@ -101,12 +101,20 @@ public final class BackupCommand extends ConsoleCommand {
         try {
             List<Path> sources = OrganizationFolder.select(folder, only);
             boolean complete = true;
+            boolean lacksChanges = false;
             for (Path source : sources) {
-                complete &= backUp(source, now, console).isComplete();
+                BackupWriter.Result result = backUp(source, now, console);
+                complete &= result.isComplete();
+                lacksChanges |= result.lacksChanges();
             }
             if (!complete) {
                 console.note("the backup is incomplete, so no older backup was deleted. Recover the attachment files,"
                         + " or name those that are permanently lost with --accept-missing; see docs/how-to/backup.md");
+                return ExitCode.INCOMPLETE;
+            }
+            if (retention.isPresent() && lacksChanges) {
+                console.note("the service lacks committed changes, so no older backup was deleted. Recover them, or"
+                        + " acknowledge their loss; see 'countersign missing-data'");
                 return ExitCode.INCOMPLETE;
             }
             if (retention.isPresent()) {

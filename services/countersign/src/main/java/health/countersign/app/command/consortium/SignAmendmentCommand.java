@@ -6,12 +6,17 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.SuggestedCommandLine;
+import health.countersign.app.consortium.SettingsFile;
 import health.countersign.consortium.amendment.AmendmentFile;
 import health.countersign.consortium.amendment.AmendmentFormatter;
 import health.countersign.consortium.amendment.ConsortiumHistory;
 import health.countersign.consortium.amendment.OfflineAmendmentSigner;
+import health.countersign.consortium.keys.KeyDirectory;
 import health.countersign.domain.Amendment;
 import health.countersign.domain.Consortium;
+import health.countersign.domain.MalformedException;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
 import health.countersign.ledger.Ed25519;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -175,6 +180,7 @@ final class SignAmendmentCommand extends ConsortiumWriteCommandBase {
         if (!file.newFeatures().isEmpty()) {
             upgrades.require(console, caller, file.newFeatures());
         }
+        requireVaultSettings(file);
         OfflineAmendmentSigner keys = offline.keys(caller.directory().files(), caller.organization());
         AmendmentFile signed = keys.sign(file);
         Path savedFile = caller.directory().files().amendment();
@@ -198,6 +204,35 @@ final class SignAmendmentCommand extends ConsortiumWriteCommandBase {
                                 + " Run 'consortium status' to check its progress"
                         : "signed; next: the members that have not signed yet must run 'consortium agree'");
         return ExitCode.OK;
+    }
+
+    /** Without these settings, the service could not sign once its new keys take effect. */
+    private void requireVaultSettings(AmendmentFile file) {
+        OrganizationId self = caller.organization();
+        Optional<Organization.Keys> next =
+                file.amendment().document().organization(self).map(Organization::keys);
+        Optional<Organization.Keys> current =
+                file.before().document().organization(self).map(Organization::keys);
+        KeyDirectory keys = new KeyDirectory(caller.directory().files().keys(self), Ed25519.preferred());
+        if (next.isEmpty() || next.equals(current) || !isInKeyService(keys, next.get())) {
+            return;
+        }
+        for (SettingsFile settings : SettingsFile.of(caller.directory().files(), self)) {
+            if (settings.tree().has("keys") && !settings.tree().has("vault")) {
+                throw CommandFailure.no(("amendment not signed: your new keys are in a key service, but %s has no"
+                                + " section 'vault'. Add it, restart the service, and try again")
+                        .formatted(settings.file()));
+            }
+        }
+    }
+
+    /** The machine that holds the recovery key need not have readable working keys. */
+    private static boolean isInKeyService(KeyDirectory directory, Organization.Keys keys) {
+        try {
+            return directory.signsInKeyService(keys);
+        } catch (IOException | MalformedException unreadable) {
+            return false;
+        }
     }
 
     /** A move is not published yet, because it must not depend on the old Kafka cluster. */
