@@ -32,7 +32,7 @@ public record EscrowTable(SqlSession session) {
     /** A change whose files still have to be downloaded, with the number of failed attempts. */
     public record Download(ChangeId change, CardId card, OrganizationId author, int tries) {}
 
-    /** Stores the copy of a proposal that is already in the {@code proposals} table. */
+    /** Stores the copy of a proposal whose header is already stored. */
     public void add(Proposal proposal, Copy copy) {
         session.update(
                 "INSERT INTO escrow_changes (ord, ciphertext, wrap, open_until)"
