@@ -1,7 +1,5 @@
 package health.countersign.store.entry;
 
-import static health.countersign.processes.Eventually.until;
-
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;

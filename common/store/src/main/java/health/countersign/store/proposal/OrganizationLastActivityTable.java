@@ -1,7 +1,5 @@
 package health.countersign.store.proposal;
 
-import static health.countersign.processes.Eventually.until;
-
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.store.engine.SqlSession;
