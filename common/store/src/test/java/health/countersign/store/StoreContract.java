@@ -356,7 +356,8 @@ public abstract class StoreContract extends KeyEncryptionContract {
 
     private static Void commit(SqlSession session, int change, int place, String id) {
         session.update(
-                "INSERT INTO proposals VALUES (?, ?, '', '', '', '', '', 0, NULL, NULL, 1, 0) ON CONFLICT DO NOTHING",
+                "INSERT INTO proposals (ord, change_id, card, section, author, state, content, appended, made_here)"
+                        + " VALUES (?, ?, '', '', '', '', '', 0, 1) ON CONFLICT DO NOTHING",
                 change,
                 change(change).hex());
         session.update(

@@ -140,7 +140,8 @@ public abstract class PatientIndexContract extends AuditLogContract {
     private static void addPatient(SqlSession session, int change, CardId card, String id, String identifiers) {
         String body = "{'resourceType':'Patient','id':'%s','identifier':[%s]}".formatted(id, identifiers);
         session.update(
-                "INSERT INTO proposals VALUES (?, ?, ?, 'identity', 'clinic', 'pending', 'open', 0, NULL, NULL, 1, 0)",
+                "INSERT INTO proposals (ord, change_id, card, section, author, state, content, appended, made_here)"
+                        + " VALUES (?, ?, ?, 'identity', 'clinic', 'pending', 'open', 0, 1)",
                 change,
                 change(change).hex(),
                 card.value());

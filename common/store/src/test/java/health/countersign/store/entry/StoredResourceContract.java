@@ -38,7 +38,8 @@ public abstract class StoredResourceContract extends MatchIndexContract {
 
         private EntryTable.EntryVersion store(SqlSession session, String type, String body) {
             session.update(
-                    "INSERT INTO proposals VALUES (?, ?, ?, 'medical', ?, 'committed', 'open', ?, NULL, NULL, 1, 0)",
+                    "INSERT INTO proposals (ord, change_id, card, section, author, state, content, appended, made_here)"
+                            + " VALUES (?, ?, ?, 'medical', ?, 'committed', 'open', ?, 1)",
                     number,
                     change(number).hex(),
                     card.value(),
