@@ -139,6 +139,7 @@ class CheckRemittanceTest {
 
         serveProvider("30s");
         String first = awaitFiles(1).get(0);
+        awaitPolls();
         assertThat(first).contains("BPR*I*80*", "CLP*P-1001*");
         assertThat(files(".notice.txt")).anyMatch(notice -> notice.contains("check-missing"));
 
@@ -163,6 +164,7 @@ class CheckRemittanceTest {
         send(CHECK, "delivered claim-unknown payee-unknown");
         serveProvider("10s");
         String first = awaitFiles(1).get(0);
+        awaitPolls();
         assertThat(first).contains("BPR*I*80*");
 
         service.knowsPayee.set(true);
