@@ -45,7 +45,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} restarted {{ $value }} times in the last hour"}
       - alert: CountersignCannotSign
-        expr: countersign_available{part=~"membership|keys"} == 0
+        expr: countersign_available{part="membership"} == 0
         for: 10m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} cannot sign for its organization"}
