@@ -45,7 +45,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} restarted {{ $value }} times in the last hour"}
       - alert: CountersignCannotSign
-        expr: countersign_available{part="membership"} == 0
+        expr: countersign_available{part=~"membership|keys"} == 0
         for: 10m
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} cannot sign for its organization"}
@@ -72,10 +72,10 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "Only {{ $value | humanizePercentage }} of the disk of {{ $labels.instance }} is free"}
       - alert: CountersignDataMissing
-        expr: countersign_missing_items > 0
+        expr: countersign_available{part="data"} == 0
         for: 15m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} lacks {{ $value }} committed changes or attachment files"}
+        annotations: {summary: "{{ $labels.instance }} lacks committed changes or attachment files"}
       - alert: CountersignRecordOfReadsBegan
         expr: time() - countersign_reads_begun_seconds < 86400
         labels: {severity: warning}

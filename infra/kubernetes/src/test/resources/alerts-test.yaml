@@ -43,7 +43,8 @@ tests:
       - {series: 'countersign_certificate_expiration_seconds{use="http"}', values: '2000000x60 1000000x60'}
       - {series: 'countersign_certificate_expiration_seconds{use="kafka"}', values: '2000000x60 100000x60'}
       - {series: 'countersign_certificate_expiration_seconds{use="mllp-ward"}', values: '2000000x60 0x60'}
-      - {series: 'countersign_missing_items', values: '0x50 3x10 1x60'}
+      - {series: 'countersign_available{part="keys"}', values: '1x60 0x60'}
+      - {series: 'countersign_available{part="data"}', values: '1x50 0x70'}
       - {series: 'countersign_reads_begun_seconds', values: '-100000x60 3600x60'}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
@@ -51,7 +52,7 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 119m
         exp_samples:
-          - {labels: '{alertname="CountersignCannotSign"}', value: 1}
+          - {labels: '{alertname="CountersignCannotSign"}', value: 2}
           - {labels: '{alertname="CountersignCertificateExpiresNow"}', value: 2}
           - {labels: '{alertname="CountersignCertificateExpiresSoon"}', value: 1}
           - {labels: '{alertname="CountersignChangeStuck"}', value: 1}

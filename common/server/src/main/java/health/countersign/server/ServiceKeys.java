@@ -69,15 +69,15 @@ final class ServiceKeys implements AutoCloseable {
         return cipher;
     }
 
-    /** Adds the check {@code keys}, if there is a key service. It does not fail readiness, because reads still work. */
+    /** Adds the check {@code keys}, which key files always pass. It does not fail readiness, because reads still work. */
     void addHealthCheck(HealthCheckRegistry health, LocalMember self) {
-        if (directory.transit().isPresent()) {
-            health.addOptional(
-                    "keys",
-                    "The key service is unavailable or denies access to this service.",
-                    () -> vertx.executeBlocking(Executors.callable(self::requireSigner), false)
-                            .mapEmpty());
-        }
+        health.addOptional(
+                "keys",
+                "The key service is unavailable or denies access to this service.",
+                () -> directory.transit().isEmpty()
+                        ? Future.succeededFuture()
+                        : vertx.executeBlocking(Executors.callable(self::requireSigner), false)
+                                .mapEmpty());
     }
 
     /** Reports how the keys are protected. An administrator can make a transit key exportable at any time. */
