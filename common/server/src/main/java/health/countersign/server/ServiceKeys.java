@@ -69,7 +69,7 @@ final class ServiceKeys implements AutoCloseable {
         return cipher;
     }
 
-    /** Adds the check {@code keys}, which key files always pass. It does not fail readiness, because reads still work. */
+    /** Adds the check {@code keys}, which key files always pass. It does not fail readiness, because reads work. */
     void addHealthCheck(HealthCheckRegistry health, LocalMember self) {
         health.addOptional(
                 "keys",
