@@ -205,7 +205,7 @@ public final class InMemoryConsortium implements AutoCloseable {
         this.directory = directory;
         this.stores = stores;
         founding = new LocalConsortiumCreator(directory.resolve("consortium"), ED25519);
-        foundingResult = founding.found(FoundingTerms.localExample());
+        foundingResult = founding.found(FoundingTerms.localExample().withLanes(4));
         for (var organization : foundingResult.consortium().document().organizations()) {
             build(organization.id());
         }

@@ -131,7 +131,7 @@ final class EmbeddedConsortium {
         this.stores = stores;
         Ed25519 ed25519 = Ed25519.preferred();
         this.founding = new LocalConsortiumCreator(directory.resolve("consortium"), ed25519);
-        this.foundingResult = founding.found(FoundingTerms.localExample());
+        this.foundingResult = founding.found(FoundingTerms.localExample().withLanes(4));
         this.issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, WallClock.system());
         issuer.publish(directory.resolve("jwks.json"));
         this.node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory.resolve("ledger")), ed25519));

@@ -50,7 +50,8 @@ final class ContainerConsortium implements AutoCloseable {
 
     private ContainerConsortium(Path directory) throws IOException {
         files = new ConsortiumDirectoryLayout(directory);
-        folder = ConsortiumSettingsWriter.openOrCreate(files, FoundingTerms.localExample());
+        folder = ConsortiumSettingsWriter.openOrCreate(
+                files, FoundingTerms.localExample().withLanes(4));
     }
 
     /** Starts all containers and waits until they are ready. */

@@ -30,7 +30,7 @@ public final class ConsortiumFixtures {
 
     /** Starts the five default organizations in this JVM. */
     public static LocalConsortium startLocal(ConsortiumDirectoryLayout files) {
-        return startLocal(files, FoundingTerms.localExample());
+        return startLocal(files, FoundingTerms.localExample().withLanes(4));
     }
 
     public static LocalConsortium startLocal(ConsortiumDirectoryLayout files, FoundingTerms agreement) {

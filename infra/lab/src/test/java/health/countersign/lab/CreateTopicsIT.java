@@ -28,7 +28,9 @@ class CreateTopicsIT {
     @BeforeEach
     void start() throws Exception {
         broker = EmbeddedBroker.start(BrokerSettings.in(directory.resolve("kafka")));
-        ConsortiumSettingsWriter.openOrCreate(new ConsortiumDirectoryLayout(directory), FoundingTerms.localExample());
+        ConsortiumSettingsWriter.openOrCreate(
+                new ConsortiumDirectoryLayout(directory),
+                FoundingTerms.localExample().withLanes(4));
     }
 
     @Test

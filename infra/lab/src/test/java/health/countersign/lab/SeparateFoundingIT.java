@@ -70,8 +70,8 @@ class SeparateFoundingIT {
         ports.forEach((id, port) ->
                 succeed("consortium prepare @%s --id %s --name %s --role medical --url http://127.0.0.1:%d"
                         .formatted(id, id, id, port)));
-        CommandResult draft = succeed(
-                "consortium draft --id valley --out @founding.json @lab/lab.member.json @ward/ward.member.json");
+        CommandResult draft = succeed("consortium draft --id valley --lanes 4 --out @founding.json"
+                + " @lab/lab.member.json @ward/ward.member.json");
         String agreed = " --fingerprint " + draft.fingerprint();
         succeed("consortium sign @ward @founding.json" + agreed);
         succeed("consortium sign @lab @ward/founding.json" + agreed);

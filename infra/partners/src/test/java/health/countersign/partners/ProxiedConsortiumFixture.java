@@ -87,7 +87,8 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
                 List.of("127.0.0.1:" + ports.get(0)),
                 List.of(new LedgerAddress(
                         URI.create("http://127.0.0.1:" + ports.get(1)), URI.create("ws://127.0.0.1:" + ports.get(2)))));
-        ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.openOrCreate(files, FoundingTerms.localExample());
+        ConsortiumSettingsWriter folder = ConsortiumSettingsWriter.openOrCreate(
+                files, FoundingTerms.localExample().withLanes(4));
         folder.write(endpoints, LocalPorts.anyFree());
         broker = EmbeddedBroker.start(BrokerSettings.in(files.kafka()).withPort(ports.get(0)));
         LedgerSettings node = new LedgerSettings(files.ledger(), ports.get(1), ports.get(2));

@@ -24,7 +24,7 @@ import java.util.Set;
  * without keys or signatures.
  */
 public final class AgreementFileReader {
-    private static final int MAX_LANES = 256;
+    public static final int MAX_LANES = 256;
 
     private final Path file;
 

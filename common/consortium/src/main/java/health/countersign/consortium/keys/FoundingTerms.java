@@ -41,6 +41,10 @@ public record FoundingTerms(
         String ledger,
         Optional<Map<OrganizationId, List<OrganizationId>>> partners) {
     private static final int MAX_WITHOUT_PARTNERS = 32;
+
+    /** Each lane has its own batches, and every member verifies all batches, so a spare lane only adds work. */
+    private static final int FOUNDERS_PER_LANE = 50;
+
     /**
      * The maximum size of the consortium document, in bytes. The document must fit into an amendment, which contains
      * the whole document and is limited to 160 KiB. The remaining 8 KiB are for the amendment's ledger nodes, service
@@ -135,7 +139,7 @@ public record FoundingTerms(
     /**
      * Returns an agreement with the default terms. Each section of a card is writable by one role; for example, only
      * billing offices write the billing section. The {@linkplain DefaultBatchSignaturePolicy#policyFor default signers}
-     * sign batches.
+     * sign batches, and there is one lane for every {@value #FOUNDERS_PER_LANE} founders, rounded up.
      *
      * @throws IllegalArgumentException if a founder has a role that the default terms do not cover
      */
@@ -148,7 +152,12 @@ public record FoundingTerms(
             }
         }
         return new FoundingTerms(
-                id, founders, defaultSections(), DefaultBatchSignaturePolicy.policyFor(founders), 4, ledger);
+                id,
+                founders,
+                defaultSections(),
+                DefaultBatchSignaturePolicy.policyFor(founders),
+                1 + (founders.size() - 1) / FOUNDERS_PER_LANE,
+                ledger);
     }
 
     private static Map<Section, SectionAccessRules> defaultSections() {
@@ -228,10 +237,7 @@ public record FoundingTerms(
         return document;
     }
 
-    /**
-     * Returns a copy with a different number of lanes. If all services run in a single process, one lane is enough and
-     * uses the fewest resources.
-     */
+    /** Returns a copy with a different number of lanes. */
     public FoundingTerms withLanes(int count) {
         return new FoundingTerms(id, founders, sections, sealPolicy, count, ledger, partners);
     }

@@ -56,7 +56,8 @@ class LargeConsortiumTest {
 
         Consortium read = ConsortiumFile.read(founding.file(), ed25519);
         LedgerVerifier verifier = new LedgerVerifier(read, ed25519);
-        for (int lane = 0; lane < 4; lane++) {
+        assertThat(result.genesis()).hasSize(2);
+        for (int lane = 0; lane < 2; lane++) {
             assertThat(verifier.verifyGenesis(result.genesis().get(lane), lane).violation())
                     .isEmpty();
         }

@@ -30,7 +30,7 @@ class LocalConsortiumCreatorTest {
     @BeforeEach
     void found() throws Exception {
         founding = new LocalConsortiumCreator(directory, ed25519);
-        result = founding.found(FoundingTerms.localExample());
+        result = founding.found(FoundingTerms.localExample().withLanes(4));
     }
 
     @Test

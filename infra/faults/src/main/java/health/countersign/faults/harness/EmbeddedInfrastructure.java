@@ -54,7 +54,8 @@ final class EmbeddedInfrastructure {
         this.vertx = vertx;
         this.files = files;
         this.programPorts = programPorts;
-        this.folder = ConsortiumSettingsWriter.openOrCreate(files, FoundingTerms.localExample());
+        this.folder = ConsortiumSettingsWriter.openOrCreate(
+                files, FoundingTerms.localExample().withLanes(4));
         this.processes = new EmbeddedInfrastructureRunner(files.log().getParent(), name -> {
             Map<String, String> variables = new HashMap<>(environment.apply(name));
             if (name.equals(LabProgramKind.BROKER.toString())) {

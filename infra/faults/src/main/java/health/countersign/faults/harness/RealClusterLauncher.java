@@ -45,7 +45,8 @@ final class RealClusterLauncher {
             return proxied(
                     vertx,
                     cluster,
-                    ClusterConsortiumProvisioner.prepare(cluster, files, FoundingTerms.localExample(), ports, progress),
+                    ClusterConsortiumProvisioner.prepare(
+                            cluster, files, FoundingTerms.localExample().withLanes(4), ports, progress),
                     ports);
         } catch (IOException | TimeoutException | RuntimeException e) {
             cluster.down();

@@ -158,10 +158,8 @@ public final class UpCommand extends ConsoleCommand {
     @Override
     protected int run(Console console) throws Exception {
         boolean separate = processes || copies != 1 || cluster != null;
-        FoundingTerms defaults = separate
-                ? FoundingTerms.localExample()
-                : FoundingTerms.localExample().withLanes(1);
-        FoundingTerms founders = agreement == null ? defaults : AgreementFileReader.read(agreement);
+
+        FoundingTerms founders = agreement == null ? FoundingTerms.localExample() : AgreementFileReader.read(agreement);
         ShutdownSignal stop = new ShutdownSignal();
         try {
             if (separate) {

@@ -193,7 +193,7 @@ class SeparateProgramsIT {
      * section.
      */
     private static FoundingTerms restrictedAgreement() {
-        FoundingTerms defaults = FoundingTerms.localExample();
+        FoundingTerms defaults = FoundingTerms.localExample().withLanes(4);
         Map<Section, SectionAccessRules> sections = new EnumMap<>(defaults.sections());
         sections.computeIfPresent(Section.BILLING, (section, terms) -> readBy(terms, "billing", "insurance"));
         sections.computeIfPresent(Section.INSURANCE, (section, terms) -> readBy(terms, "billing", "insurance"));

@@ -67,7 +67,8 @@ final class DrillConsortium implements AutoCloseable {
         LogConfigurator.quiet(false);
         this.root = root;
         this.files = new ConsortiumDirectoryLayout(root.resolve("data"));
-        this.folder = ConsortiumSettingsWriter.openOrCreate(files, FoundingTerms.localExample(), chain);
+        this.folder = ConsortiumSettingsWriter.openOrCreate(
+                files, FoundingTerms.localExample().withLanes(4), chain);
         use(kafka, ledger);
         LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(files);
         this.members = new MemberClients(

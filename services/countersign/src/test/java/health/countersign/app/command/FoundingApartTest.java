@@ -240,6 +240,13 @@ class FoundingApartTest {
         Object[] defaultTerms = {"--id", "valley", "--out", draft, member("lab")};
 
         assertThat(run("draft", customTerms, member("ward")).ok().text()).contains("with 1 lanes");
+        assertThat(run("draft", defaultTerms, member("ward")).ok().text()).contains("with 1 lanes");
+        assertThat(run("draft", defaultTerms, member("ward"), "--lanes", "3")
+                        .ok()
+                        .text())
+                .contains("with 3 lanes ");
+        run("draft", defaultTerms, member("ward"), "--lanes", "0").is(ExitCode.USAGE, "a number from 1 to 256");
+        run("draft", customTerms, member("ward"), "--lanes", "3").is(ExitCode.USAGE, "--lanes requires --id");
         run("draft", customTerms).is(ExitCode.USAGE, "the member file of founder ward is missing");
         run("draft", customTerms, member("ward"), member("desk"))
                 .is(ExitCode.USAGE, "the agreement has no founder desk");

@@ -254,7 +254,7 @@ class ConsortiumSettingsWriterTest {
         Map<Path, String> before = contents(files.directory());
 
         assertThatThrownBy(() -> ConsortiumSettingsWriter.openOrCreate(
-                        files, FoundingTerms.localExample().withLanes(1)))
+                        files, FoundingTerms.localExample().withLanes(2)))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContainingAll(
                         "consortium.json is missing", "organizations, offline", "restore consortium.json from")
