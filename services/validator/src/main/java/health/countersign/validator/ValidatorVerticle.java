@@ -90,7 +90,10 @@ public final class ValidatorVerticle extends VerticleBase {
                     vertx,
                     () -> LaneTopology.of(
                             consortium, verifier, settings.pace(), metrics, writer::lane, writer.epochs()),
-                    settings.streams(),
+                    settings.streams()
+                            .limitThreads(
+                                    consortium.document().lanes(),
+                                    Runtime.getRuntime().availableProcessors()),
                     settings.kafka());
             lanes.onFailure(failure -> LOG.atError().setCause(failure).log("failed to start processing the lanes"));
         }

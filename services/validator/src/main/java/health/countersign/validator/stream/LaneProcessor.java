@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.apache.kafka.streams.processor.Cancellable;
@@ -48,11 +47,6 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
      * commit appears on the ledger and in Kafka at about the same time.
      */
     private static final Duration LEDGER_RETRY_DELAY = Duration.ofMillis(25);
-    /**
-     * The minimum time between two Kafka transaction commits. The commits are spaced out because each one costs many
-     * broker requests. The minimum does not apply if the Kafka transaction publishes a batch of changes for the ledger.
-     */
-    private static final long MIN_COMMIT_INTERVAL_MILLIS = 60;
 
     private final Consortium consortium;
     private final SignatureVerifier verifier;
@@ -68,7 +62,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     private Optional<Cancellable> ticking = Optional.empty();
     private Optional<Cancellable> nextDraft = Optional.empty();
     private long lastDraft;
-    private long lastCommit;
+    private CommitScheduler commits;
     private long lastAnswer;
 
     LaneProcessor(
@@ -98,7 +92,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
         StreamsStateTable table = new StreamsStateTable(context.getStateStore(LaneTopology.STORE));
         machine = new LaneStateMachine(consortium, verifier, table, ledger.apply(lane), epochs);
         lastDraft = 0;
-        lastCommit = 0;
+        commits = new CommitScheduler(context);
         lastAnswer = context.currentSystemTimeMs();
         ticking = Optional.empty();
         nextDraft = Optional.empty();
@@ -188,6 +182,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
             if (wallClock - lastAnswer >= wait.toMillis()) {
                 lastAnswer = wallClock;
                 forward(LaneTopology.OUTCOMES, List.of(new TimeAsked(lane)), wallClock);
+                commits.onOutput(false, wallClock);
             }
         });
     }
@@ -235,25 +230,8 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
             metrics.published(event, timestamp);
         }
         bySink.forEach((sink, events) -> forward(sink, events, timestamp));
-        commit(bySink.keySet(), timestamp);
-    }
-
-    /**
-     * Commits the open Kafka transaction if a commit is due. A commit is due at once if the output contains a batch for
-     * the ledger. For other output, it is due once the minimum interval since the previous commit has passed.
-     * Committing promptly matters because an open transaction hides all later records from consumers, including the
-     * events that report ledger commits.
-     *
-     * <p>The interval is measured up to the append time of the input record, not up to the wall-clock time. Otherwise,
-     * one slow commit could use up the whole interval, and a lane with a backlog would commit after every record and
-     * never catch up.
-     */
-    private void commit(Set<String> sinks, long appended) {
-        long now = context.currentSystemTimeMs();
-        boolean pauseElapsed = Math.min(now, appended) - lastCommit >= MIN_COMMIT_INTERVAL_MILLIS;
-        if (sinks.contains(LaneTopology.BATCHES) || (!sinks.isEmpty() && pauseElapsed)) {
-            lastCommit = now;
-            context.commit();
+        if (!bySink.isEmpty()) {
+            commits.onOutput(bySink.containsKey(LaneTopology.BATCHES), timestamp);
         }
     }
 
@@ -282,6 +260,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
         context.forward(
                 new Record<>(laneKey(), letter.value(), record.timestamp(), letter.headers()),
                 LaneTopology.DEAD_LETTERS);
+        commits.onOutput(false, record.timestamp());
         metrics.parked();
     }
 

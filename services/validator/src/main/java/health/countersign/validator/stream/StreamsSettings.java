@@ -14,11 +14,10 @@ import org.apache.kafka.streams.StreamsConfig;
  *
  * @param directory the directory for this process's local copy of the lane state; losing its contents does no harm
  * @param application the application id, which must be the same for all validators of a consortium
- * @param threads the number of lanes that are processed in parallel
+ * @param threads the maximum number of lanes that are processed in parallel
  * @param standbys the number of standby replicas of each lane's state on other processes
- * @param commit the interval between Kafka transaction commits. Consumers see a published event only after its Kafka
- *     transaction commits, so the interval limits the event's delay. An event that carries a batch of changes triggers
- *     an immediate Kafka commit.
+ * @param commit how long a published event may wait for the commit of its Kafka transaction, before which consumers
+ *     cannot see it. An event that carries a batch of changes is committed at once.
  * @param session how long it takes until the lanes of a dead process are reassigned
  */
 public record StreamsSettings(
@@ -31,6 +30,7 @@ public record StreamsSettings(
     /** The default application id. It is the prefix of the validators' consumer groups and internal topics. */
     public static final String APPLICATION = "countersign-validator";
 
+    private static final int COMMITS_PER_SESSION = 6;
     private static final long CACHE_BYTES = 32L * 1024 * 1024;
 
     /** The name of a setting whose constant in {@link StreamsConfig} is deprecated. */
@@ -51,6 +51,20 @@ public record StreamsSettings(
         }
     }
 
+    /**
+     * Returns a copy with at most one thread for each lane, and for every two processors. Each thread has its own Kafka
+     * clients, and only the lanes of one thread share their requests and transactions.
+     */
+    public StreamsSettings limitThreads(int lanes, int processors) {
+        return new StreamsSettings(
+                directory,
+                application,
+                Math.min(threads, Math.min(lanes, Math.max(1, processors / 2))),
+                standbys,
+                commit,
+                session);
+    }
+
     /** Returns the Kafka Streams configuration for the given cluster. */
     Properties properties(KafkaSettings kafka) {
         Properties properties = new Properties();
@@ -63,7 +77,11 @@ public record StreamsSettings(
         properties.put(StreamsConfig.REPLICATION_FACTOR_CONFIG, kafka.replication());
         kafka.minInSyncReplicas()
                 .ifPresent(replicas -> properties.put(StreamsConfig.topicPrefix("min.insync.replicas"), replicas));
-        properties.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, commit.toMillis());
+        properties.put(CommitScheduler.MAX_DELAY_CONFIG, commit.toMillis());
+        // The lanes request the commits for their output. The periodic ones only save the offsets and the state.
+        properties.put(
+                StreamsConfig.COMMIT_INTERVAL_MS_CONFIG,
+                Math.max(commit.toMillis(), session.toMillis() / COMMITS_PER_SESSION));
         // Set the size of the state store cache. The cache merges repeated updates of a key into one write per commit.
         // It does not delay published events.
         properties.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, CACHE_BYTES);

@@ -79,6 +79,36 @@ class LaneProcessorTest {
         assertThat(context.committed()).isFalse();
     }
 
+    @Test
+    void postponedOutputIsCommittedWithoutFurtherInput() {
+        MockProcessorContext<byte[], byte[]> context = begin();
+        endorse(context, 1);
+        context.resetCommit();
+        int before = context.scheduledPunctuators().size();
+
+        endorse(context, 2);
+        endorse(context, 3);
+        assertThat(context.scheduledPunctuators()).hasSize(before + 1);
+        var postponed = context.scheduledPunctuators().get(before);
+        postponed.getPunctuator().punctuate(appended);
+
+        assertThat(context.committed()).isTrue();
+        assertThat(postponed.cancelled()).isTrue();
+    }
+
+    @Test
+    void threadsAreLimitedByLanesAndProcessors() {
+        StreamsSettings four = Settings.of(StreamsSettings.class, Map.of("directory", directory.toString()));
+
+        assertThat(List.of(
+                        four.limitThreads(1, 16),
+                        four.limitThreads(8, 1),
+                        four.limitThreads(8, 4),
+                        four.limitThreads(8, 16)))
+                .extracting(StreamsSettings::threads)
+                .containsExactly(1, 1, 2, 4);
+    }
+
     private MockProcessorContext<byte[], byte[]> begin() {
         MockProcessorContext<byte[], byte[]> context =
                 new MockProcessorContext<>(new Properties(), new TaskId(0, 0), directory.toFile());
