@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -26,17 +25,14 @@ import org.slf4j.LoggerFactory;
  * A Kafka consumer that delays its polls, so that each poll returns more records. Larger polls are more efficient,
  * because every poll has a fixed cost. Without the delay, a broker would respond as soon as it has a single record.
  *
- * <p>Under load, the delay is the configured poll interval. After an idle period, the delay is much shorter: just long
- * enough for all reviewers' responses to one change to arrive in the same poll.
+ * <p>Under load, the delay is the configured poll interval. After an idle period, there is no delay.
  */
 public class DelayedPollConsumer<K, V> extends KafkaConsumer<K, V> {
-    private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
     /**
-     * The timeouts of two extra polls that enlarge a batch of records. They follow every poll that returned records.
-     * The first extra poll collects records that the consumer has already fetched. The second collects records that
-     * reached the broker after that fetch.
+     * The timeout of a second fetch in each poll. Kafka's client sent the first one before the delay, so it has only the
+     * earliest record that arrived since. The second fetch gets the others.
      */
-    private static final List<Duration> FOLLOW_UP_TIMEOUTS = List.of(Duration.ZERO, Duration.ofMillis(2));
+    private static final Duration FOLLOW_UP_TIMEOUT = Duration.ofMillis(5);
 
     private static final int TARGET_BYTES = 1024 * 1024;
     private static final Logger LOG = LoggerFactory.getLogger(DelayedPollConsumer.class);
@@ -44,7 +40,7 @@ public class DelayedPollConsumer<K, V> extends KafkaConsumer<K, V> {
     private final long interval;
     private final Map<TopicPartition, List<ConsumerRecord<K, V>>> buffered = new HashMap<>();
     private final Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
-    private long lastPollNanos;
+    private long nextPollNanos = System.nanoTime();
     private RuntimeException failure;
     private Optional<Consumer<Map<TopicPartition, Long>>> truncationListener = Optional.empty();
 
@@ -57,7 +53,6 @@ public class DelayedPollConsumer<K, V> extends KafkaConsumer<K, V> {
             Map<String, Object> config, Deserializer<K> keys, Deserializer<V> values, Duration interval) {
         super(config, keys, values);
         this.interval = interval.toNanos();
-        this.lastPollNanos = System.nanoTime() - this.interval;
     }
 
     /**
@@ -82,19 +77,18 @@ public class DelayedPollConsumer<K, V> extends KafkaConsumer<K, V> {
             failure = null;
             throw before;
         }
+        if (!timeout.isZero()) {
+            pauseUntil(Math.min(nextPollNanos, System.nanoTime() + timeout.toNanos()));
+        }
         ConsumerRecords<K, V> first = fetch(timeout);
         if (first.isEmpty()) {
             return first;
         }
         add(first);
         if (bytes() < TARGET_BYTES) {
-            linger();
+            pollMore();
         }
-        for (Duration followUpTimeout : FOLLOW_UP_TIMEOUTS) {
-            if (bytes() >= TARGET_BYTES || !pollMore(followUpTimeout)) {
-                break;
-            }
-        }
+        nextPollNanos = System.nanoTime() + (bytes() < TARGET_BYTES ? interval : 0);
         ConsumerRecords<K, V> all = new ConsumerRecords<>(Map.copyOf(buffered), Map.copyOf(next));
         buffered.clear();
         next.clear();
@@ -120,28 +114,23 @@ public class DelayedPollConsumer<K, V> extends KafkaConsumer<K, V> {
         }
     }
 
-    private void linger() {
-        long until = Math.max(lastPollNanos + interval, System.nanoTime() + Math.min(LINGER_NANOS, interval));
+    private void pauseUntil(long until) {
         long left = until - System.nanoTime();
         while (left > 0 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(this, left);
             left = until - System.nanoTime();
         }
-        lastPollNanos = System.nanoTime();
     }
 
     /**
      * Polls for more records to add to the buffer. If this poll fails, the failure is not reported until the next poll,
      * so that the records already in the buffer are not lost.
      */
-    private boolean pollMore(Duration followUpTimeout) {
+    private void pollMore() {
         try {
-            ConsumerRecords<K, V> more = fetch(followUpTimeout);
-            add(more);
-            return !more.isEmpty();
+            add(fetch(FOLLOW_UP_TIMEOUT));
         } catch (RuntimeException e) {
             failure = e;
-            return false;
         }
     }
 
