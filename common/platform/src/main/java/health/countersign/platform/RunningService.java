@@ -3,6 +3,7 @@ package health.countersign.platform;
 import health.countersign.platform.operations.HealthCheckRegistry;
 import health.countersign.platform.operations.ManagementServer;
 import health.countersign.platform.operations.WallClock;
+import health.countersign.platform.operations.WorkMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -50,6 +51,7 @@ public final class RunningService {
         new JvmThreadMetrics().bindTo(metrics);
         new ProcessorMetrics().bindTo(metrics);
         new UptimeMetrics().bindTo(metrics);
+        new WorkMetrics().bindTo(metrics);
         JvmGcMetrics gcMetrics = new JvmGcMetrics();
         gcMetrics.bindTo(metrics);
         Vertx vertx = vertx(metrics);

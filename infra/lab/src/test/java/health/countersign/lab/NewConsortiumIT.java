@@ -106,6 +106,7 @@ class NewConsortiumIT {
         assertThat(result.ok().text())
                 .containsPattern("imported +\\d{2,} resources of 1 patients .* resources/s with 4 clients")
                 .containsPattern("CPU java \\d+ .* per 1,000 resources")
+                .containsPattern("work per resource +transactions statements ")
                 .containsPattern("first view of a chart +p50 +[\\d,.]+ ")
                 .containsPattern("\\$match +p50 ")
                 .containsPattern("possible-duplicates +p50 ");

@@ -1,5 +1,6 @@
 package health.countersign.platform.http;
 
+import health.countersign.platform.operations.WorkCounter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -184,7 +185,10 @@ public final class HttpServerFactory {
         refuseOtherMethods(router);
         ConnectionLimiter connections = new ConnectionLimiter(MAX_CONNECTIONS, settings.idle());
         return vertx.createHttpServer(options)
-                .requestHandler(router)
+                .requestHandler(request -> {
+                    WorkCounter.HTTP_REQUESTS.increment();
+                    router.handle(request);
+                })
                 .connectionHandler(connection -> {
                     SlowClientBackpressureHandler.install(connection);
                     connections.add(connection);

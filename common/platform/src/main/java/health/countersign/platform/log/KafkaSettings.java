@@ -1,5 +1,6 @@
 package health.countersign.platform.log;
 
+import health.countersign.platform.operations.KafkaWorkReporter;
 import health.countersign.platform.settings.Default;
 import health.countersign.platform.settings.Secret;
 import health.countersign.platform.settings.Settings;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.metrics.JmxReporter;
 
 /**
  * Settings for the connection to Kafka.
@@ -106,6 +108,7 @@ public record KafkaSettings(
         }
         config.put("bootstrap.servers", String.join(",", bootstrapServers));
         config.put("reconnect.backoff.max.ms", 1_000);
+        config.put("metric.reporters", JmxReporter.class.getName() + "," + KafkaWorkReporter.class.getName());
         return config;
     }
 

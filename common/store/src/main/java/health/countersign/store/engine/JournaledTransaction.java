@@ -1,5 +1,6 @@
 package health.countersign.store.engine;
 
+import health.countersign.platform.operations.WorkCounter;
 import health.countersign.store.engine.WriteJournal.Write;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -54,6 +55,7 @@ final class JournaledTransaction {
      */
     boolean begin() {
         if (!open) {
+            WorkCounter.DATABASE_TRANSACTIONS.increment();
             session.control("BEGIN");
             session.control(ACQUIRE_LOCK);
             open = true;
@@ -117,6 +119,7 @@ final class JournaledTransaction {
         try {
             if (pending.size() > 0) {
                 journal.append(commits, pending.drain());
+                WorkCounter.DATABASE_SYNCS.increment();
             }
             return maxMillis;
         } catch (IOException e) {
@@ -127,6 +130,7 @@ final class JournaledTransaction {
     private void commit() {
         session.update("UPDATE meta SET value = ? WHERE name = ?", String.valueOf(commits + 1), COMMITS);
         session.control("COMMIT");
+        WorkCounter.DATABASE_SYNCS.increment();
         commits++;
         end();
     }

@@ -13,6 +13,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.ext.web.Router;
 import java.net.URI;
 import java.util.Base64;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class EmbeddedLedgerNode {
     private final String validatorKey;
     private final AtomicReference<Future<Void>> closed = new AtomicReference<>();
     private HttpServer api;
+    private volatile Runnable requestListener = () -> {};
 
     private EmbeddedLedgerNode(Vertx vertx, LedgerSettings settings, SignatureVerifier signatures, DirectoryLock lock) {
         this.vertx = vertx;
@@ -96,8 +98,12 @@ public final class EmbeddedLedgerNode {
 
     private Future<EmbeddedLedgerNode> listen() {
         NodeDescription description = new NodeDescription(streamUri().toString(), validatorKey);
+        Router router = new LedgerApi(vertx, workers, store, admission, description).router();
         api = vertx.createHttpServer(new HttpServerOptions().setCompressionSupported(false))
-                .requestHandler(new LedgerApi(vertx, workers, store, admission, description).router());
+                .requestHandler(request -> {
+                    requestListener.run();
+                    router.handle(request);
+                });
         return api.listen(port, LoopbackPortChooser.LOOPBACK)
                 .compose(listening -> stream.listen(eventsPort, LoopbackPortChooser.LOOPBACK))
                 .map(this)
@@ -105,6 +111,11 @@ public final class EmbeddedLedgerNode {
                         "the ledger node cannot listen on ports " + port + " and " + eventsPort + ": "
                                 + failure.getMessage(),
                         failure))));
+    }
+
+    /** Sets the listener that is called for each request to the HTTP API. */
+    public void onRequest(Runnable listener) {
+        requestListener = listener;
     }
 
     /** Returns the address of the HTTP API, {@code http://127.0.0.1:<port>}. */

@@ -116,6 +116,7 @@ public final class ProgramProcess {
             throw new IllegalStateException("cannot restart " + name() + ": it was stopped permanently");
         }
         process = DetachedProcess.start(spec);
+        new MetricsAddress(process.pid(), management.resolve("/metrics")).write(spec.directory(), name());
     }
 
     /** Waits until the program reports that it is ready. */

@@ -40,7 +40,8 @@ import picocli.CommandLine.ParentCommand;
         description = {
             "Measures how fast a consortium commits changes that arrive at a steady rate.",
             "The command uses the running consortium in --dir, or starts one in this JVM. It prints the"
-                    + " changes confirmed per second, their latency, and the cost in CPU time and ledger storage."
+                    + " changes confirmed per second, their latency, and the cost in CPU time, ledger storage,"
+                    + " and database, Kafka and HTTP operations."
                     + " Latency is measured over HTTP and WebSocket, from each change's scheduled send time."
         },
         footer = {
@@ -166,7 +167,7 @@ public final class LoadCommand extends ConsoleCommand {
             names = "--process",
             paramLabel = "PID",
             description = "Also count the CPU time of the process with this ID. Can be repeated. The processes of"
-                    + " 'up --processes' are counted without this option.")
+                    + " 'up' are counted without this option.")
     private List<Long> processes = new ArrayList<>();
 
     private Optional<ImportWorkload> importWorkload = Optional.empty();
@@ -200,10 +201,7 @@ public final class LoadCommand extends ConsoleCommand {
 
     private FoundingTerms founders() {
         try {
-            return organizations
-                    .map(FoundingTerms::trial)
-                    .orElseGet(FoundingTerms::localExample)
-                    .withLanes(1);
+            return organizations.map(FoundingTerms::trial).orElseGet(FoundingTerms::localExample);
         } catch (IllegalArgumentException invalid) {
             throw CommandFailure.usage("invalid value for --organizations: " + invalid.getMessage());
         }

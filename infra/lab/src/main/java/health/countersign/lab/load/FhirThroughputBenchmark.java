@@ -69,7 +69,7 @@ public final class FhirThroughputBenchmark {
         loop(concurrency, settings.warmUp(), change);
         loop(concurrency, settings.warmUp(), create);
         console.note("warm-up finished");
-        PerProcessCpuTimeMeter cpuTime = new PerProcessCpuTimeMeter(processes);
+        Supplier<ProcessCosts> costs = ProcessCosts.measure(processes);
         RunResult changes = loop(concurrency, settings.changes() / ROUNDS, change);
         RunResult creates = loop(concurrency, settings.changes() / ROUNDS, create);
         for (int round = 1; round < ROUNDS; round++) {
@@ -80,8 +80,7 @@ public final class FhirThroughputBenchmark {
         printResult("creates", concurrency, creates);
         console.line("                     %.0f %% of the rate of plain changes"
                 .formatted(100 * creates.rate() / changes.rate()));
-        PerProcessCpuTimeMeter.lines(cpuTime.seconds(), changes.requests() + creates.requests(), "changes")
-                .forEach(console::line);
+        costs.get().lines(changes.requests() + creates.requests(), "change").forEach(console::line);
         measureReads();
     }
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Measures how fast whole patients are imported through {@code POST /fhir}: by a hospital alone or, if the workload
@@ -64,7 +65,7 @@ public final class ImportBenchmark {
             console.line("warm-up              %,d resources".formatted(resources(warmUp)));
         }
         List<PatientBundleTemplate> patients = workload.take(settings.changes());
-        PerProcessCpuTimeMeter cpuTime = new PerProcessCpuTimeMeter(processes);
+        Supplier<ProcessCosts> costs = ProcessCosts.measure(processes);
         RunResult result = sendAll(workload, patients);
         int resources = resources(patients);
         console.line("imported             %,d resources of %,d patients in %.1f s: %,.0f resources/s with %d clients"
@@ -75,7 +76,7 @@ public final class ImportBenchmark {
             console.line("claims               %,d of these resources".formatted(claims));
         }
         console.line("time per patient     " + result.latencies());
-        PerProcessCpuTimeMeter.lines(cpuTime.seconds(), resources, "resources").forEach(console::line);
+        costs.get().lines(resources, "resource").forEach(console::line);
     }
 
     private static int resources(List<PatientBundleTemplate> patients) {

@@ -2,12 +2,11 @@ package health.countersign.lab.load;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The result of a load test at one send rate.
  *
- * @param cpuSeconds the CPU time used during the run. The key is a process name, and the value is in seconds.
+ * @param costs the CPU time and the work of each process during the run
  * @param signatures the CPU time needed to create and verify the signatures of one change
  * @param activity three counts for this process during the run: thread wake-ups, Kafka requests, and bytes written to
  *     Kafka
@@ -16,7 +15,7 @@ import java.util.Map;
  */
 public record LoadResult(
         LoadStatisticsCollector measured,
-        Map<String, Double> cpuSeconds,
+        ProcessCosts costs,
         SignatureCpuTimePerChange signatures,
         WakeupAndKafkaCounters.Counts activity,
         LedgerUsageMeter.LedgerUsage ledger,
@@ -60,7 +59,7 @@ public record LoadResult(
                 .formatted(
                         measured.backlog().isSteady() ? "steady" : "GROWING",
                         measured.backlog().finalMean()));
-        lines.addAll(PerProcessCpuTimeMeter.lines(cpuSeconds, confirmed, "changes"));
+        lines.addAll(costs.lines(confirmed, "change"));
         // Report thread wake-ups and broker requests only if the consortium and its Kafka broker run in this process,
         // because the counters do not cover other processes.
         if (activity.wakeUps() > 0 && activity.requests() > 0) {
@@ -72,7 +71,7 @@ public record LoadResult(
     }
 
     private List<String> inThisProcess(int confirmed) {
-        double each = cpuSeconds.values().stream()
+        double each = costs.cpuSeconds().values().stream()
                         .mapToDouble(seconds -> 1_000 * seconds)
                         .sum()
                 / confirmed;

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * An open-loop load test. Changes are sent on schedule, whether or not earlier ones have completed, and latency is
@@ -91,13 +92,13 @@ public final class LoadRun {
     private LoadResult measure(double rate) throws Exception {
         LedgerUsageMeter ledger = await(
                 LedgerUsageMeter.start(clients.ledger(), clients.consortium().lanes()), TIMEOUT_SECONDS);
-        PerProcessCpuTimeMeter processorTime = new PerProcessCpuTimeMeter(processes);
+        Supplier<ProcessCosts> costs = ProcessCosts.measure(processes);
         WakeupAndKafkaCounters resourceCounters = new WakeupAndKafkaCounters();
         LoadStatisticsCollector measured = send("load", settings.changes(), rate);
         int organizations = document.organizations().size();
         return new LoadResult(
                 measured,
-                processorTime.seconds(),
+                costs.get(),
                 SignatureCpuTimePerChange.measure(averageParties(), organizations),
                 resourceCounters.sinceStart(),
                 await(ledger.usage(), TIMEOUT_SECONDS),

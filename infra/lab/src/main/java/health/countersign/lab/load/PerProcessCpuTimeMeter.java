@@ -2,7 +2,6 @@ package health.countersign.lab.load;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -22,19 +21,6 @@ final class PerProcessCpuTimeMeter {
         baseline.forEach((process, before) -> seconds.put(
                 names.get(process), Math.max(0, cpuTime(process).minus(before).toMillis()) / 1e3));
         return seconds;
-    }
-
-    /**
-     * Returns one output line for each process.
-     *
-     * @param count the number of items that the processes handled in these times
-     * @param unit the name of the items, such as {@code changes}
-     */
-    static List<String> lines(Map<String, Double> seconds, int count, String unit) {
-        return seconds.entrySet().stream()
-                .map(process -> "CPU %-16s %.1f s, %.2f s per 1,000 %s"
-                        .formatted(process.getKey(), process.getValue(), 1_000 * process.getValue() / count, unit))
-                .toList();
     }
 
     /** Includes the children of another process, unless they are measured separately. */

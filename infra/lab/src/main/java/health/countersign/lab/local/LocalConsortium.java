@@ -24,6 +24,7 @@ import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ed25519;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.Topics;
+import health.countersign.platform.operations.WorkCounter;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -86,6 +87,7 @@ public final class LocalConsortium implements AutoCloseable {
         BigchainDbSettings.Node ledger =
                 settings.ledger().isPresent() ? settings.ledger().get() : ledger(vertx, ports);
         lifecycleStack.start("lanes", () -> openLanes(vertx, ledger), none -> {});
+        lifecycleStack.start("metrics", () -> WorkMetricsServer.start(vertx, files), WorkMetricsServer::close);
         String kafka = starting.get().bootstrapServers();
         int lanes = consortium.document().lanes();
         lifecycleStack.start(
@@ -125,6 +127,7 @@ public final class LocalConsortium implements AutoCloseable {
                 () -> EmbeddedLedgerNode.start(vertx, settings, Ed25519.preferred())
                         .await(),
                 running -> running.close().await());
+        node.onRequest(WorkCounter.HTTP_REQUESTS::increment);
         return new BigchainDbSettings.Node(node.uri(), node.eventsUri());
     }
 

@@ -2,6 +2,7 @@ package health.countersign.lab.run;
 
 import health.countersign.embedded.ledger.EmbeddedLedgerNode;
 import health.countersign.ledger.Ed25519;
+import health.countersign.platform.operations.WorkCounter;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 
@@ -17,7 +18,10 @@ final class LedgerVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         return EmbeddedLedgerNode.start(vertx, settings.ledger(), Ed25519.preferred())
-                .onSuccess(started -> node = started);
+                .onSuccess(started -> {
+                    node = started;
+                    node.onRequest(WorkCounter.HTTP_REQUESTS::increment);
+                });
     }
 
     @Override

@@ -40,7 +40,7 @@ class LoadResultTest {
     private static Iterable<String> lines(LoadStatisticsCollector measured, WakeupAndKafkaCounters.Counts activity) {
         return new LoadResult(
                         measured,
-                        Map.of("java 1", 0.1),
+                        new ProcessCosts(Map.of("java 1", 0.1), new WorkCounts(Map.of())),
                         new SignatureCpuTimePerChange(2),
                         activity,
                         new LedgerUsageMeter.LedgerUsage(1, 1),
