@@ -210,6 +210,7 @@ public final class BatchValidator {
         if (state.committed(change.id())) {
             return Optional.of(BatchValidityCondition.REPEATED);
         }
+        state.prefetch(card, header.touches());
         if (!header.touches().stream()
                 .allMatch(touch -> state.current(card, touch.key()).equals(touch.base()))) {
             return Optional.of(BatchValidityCondition.BASES);

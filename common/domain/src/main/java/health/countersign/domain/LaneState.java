@@ -1,5 +1,6 @@
 package health.countersign.domain;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,6 +26,11 @@ public interface LaneState {
 
     /** Returns the last committed change that modified an item of the card. The touch key identifies the item. */
     Optional<ChangeId> current(CardId card, TouchKey key);
+
+    /** Announces calls of {@link #current} for these touches, so that a database can read their items together. */
+    default void prefetch(CardId card, List<Touch> touches) {
+        // A state in memory has nothing to read.
+    }
 
     /** Returns the sequence number for the next change of the card. */
     CardSequenceNumber next(CardId card);

@@ -2,6 +2,7 @@ package health.countersign.domain;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -88,6 +89,11 @@ public final class MutableLaneState implements LaneState {
     @Override
     public Optional<ChangeId> current(CardId card, TouchKey key) {
         return Optional.ofNullable(current.get(new CardKey(card, key))).or(() -> base.current(card, key));
+    }
+
+    @Override
+    public void prefetch(CardId card, List<Touch> touches) {
+        base.prefetch(card, touches);
     }
 
     @Override

@@ -9,11 +9,17 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** SHA-256 (FIPS 180-4) and HMAC-SHA256 (RFC 2104), using the implementations that every JDK provides. */
 public final class Sha256 {
+    /** Creating a digest costs more than hashing a short input, and a change can need thousands of hashes. */
+    private static final ThreadLocal<MessageDigest> DIGESTS = ThreadLocal.withInitial(Sha256::newDigest);
+
     private Sha256() {}
 
     public static byte[] of(byte[]... parts) {
-        MessageDigest digest = newDigest();
-        List.of(parts).forEach(digest::update);
+        MessageDigest digest = DIGESTS.get();
+        digest.reset();
+        for (byte[] part : parts) {
+            digest.update(part);
+        }
         return digest.digest();
     }
 

@@ -56,6 +56,7 @@ class QueryPlanIT extends MemberApiTestBase {
             "faults",
             // The results of subqueries, whose own steps are checked.
             "pairs",
+            "block",
             "revised",
             "gaps",
             "stored",

@@ -47,7 +47,7 @@ public record ErasureTable(SqlSession session) {
     }
 
     public List<LatestErasure> of(CardId card) {
-        return session.list(
+        return session.listRepeated(
                 "SELECT section, change_id, whole FROM erased_sections WHERE card = ? ORDER BY section",
                 row -> new LatestErasure(
                         Section.of(row.getString(1)), new ChangeId(row.getString(2)), row.getInt(3) == 1),

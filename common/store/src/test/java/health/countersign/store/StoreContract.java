@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Contract tests for every database that can hold a store. */
-public abstract class StoreContract extends KeyEncryptionContract {
+public abstract class StoreContract extends RoundTripContract {
     private static final ChangeId CHANGE = change(1);
 
     @Test

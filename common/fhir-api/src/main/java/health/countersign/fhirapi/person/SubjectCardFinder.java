@@ -109,8 +109,9 @@ public final class SubjectCardFinder {
     public List<Candidate> sharingIdentifier(JsonNode patient) {
         return identifiers(patient.path("identifier"))
                 .filter(identifier -> !identifier.startsWith("|"))
-                .flatMap(identifier -> findStored(identifier).stream())
+                .flatMap(this::findVersions)
                 .distinct()
+                .map(this::candidate)
                 .filter(candidate -> PatientIdentityComparator.compare(patient, candidate.patient())
                         .isSameByIdentifier())
                 .toList();
@@ -144,13 +145,19 @@ public final class SubjectCardFinder {
     }
 
     private List<Candidate> findStored(String identifier) {
+        return findVersions(identifier).map(this::candidate).toList();
+    }
+
+    private Stream<CurrentResourceVersion> findVersions(String identifier) {
         if (isPlaceholder(identifier)) {
-            return List.of();
+            return Stream.empty();
         }
         return resources.findByIdentifier(PATIENT, identifier).stream()
-                .filter(patient -> !resources.isReadOnly(patient.card()))
-                .map(patient -> new Candidate(tree(patient), patient.card(), Optional.of(patient)))
-                .toList();
+                .filter(patient -> !resources.isReadOnly(patient.card()));
+    }
+
+    private Candidate candidate(CurrentResourceVersion patient) {
+        return new Candidate(tree(patient), patient.card(), Optional.of(patient));
     }
 
     /** Returns the JSON of a stored Patient, or a missing node if it cannot be parsed. */

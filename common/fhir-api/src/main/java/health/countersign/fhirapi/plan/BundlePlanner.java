@@ -1,6 +1,7 @@
 package health.countersign.fhirapi.plan;
 
 import health.countersign.domain.Confidentiality;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.member.identity.LocalMember;
@@ -54,7 +55,9 @@ public final class BundlePlanner {
         this.plans = new BundlePlanningWorkspace(
                 resources, bundle, new DirectoryEntrySelector(bundle, self.directory(session)));
         this.versions = new SourceVersionComparator(resources, plans);
-        this.matcher = new StoredResourceMatcher(session, sender.caller().organization(), writable::includes, versions);
+        OrganizationId author = sender.caller().organization();
+        this.matcher = new StoredResourceMatcher(
+                session, author, writable::includes, versions, new UnusedIdFinder(session, author, bundle.entries()));
         ResourceToEntryConverter reader = new ResourceToEntryConverter(session, sender);
         this.identification = new EntryIdentityResolver(session, bundle, plans, reader, matcher);
         this.decisions = new EntryWriteDecider(resources, sender, plans, reader, writable);

@@ -199,7 +199,7 @@ final class EntryIdentityResolver {
         if (entryPlan.entry.type().equals(PATIENT)) {
             card = people.card(entryPlan.entry, entryPlan.tree());
         } else if (NewResourceCardResolver.hasSubject(entryPlan.tree())) {
-            entryPlan.sameAddress = matcher.findOwn(entryPlan.entry);
+            entryPlan.sameAddress = matcher.findOwn(entryPlan.index, entryPlan.entry);
             entryPlan.known = entryPlan.sameAddress.filter(stored -> entryPlan.entry.isUpdateById());
             card = entryPlan.known.map(CurrentResourceVersion::card);
         }

@@ -35,6 +35,7 @@ final class StoredResourceMatcher {
     private final OrganizationId self;
     private final Predicate<String> writable;
     private final SourceVersionComparator versions;
+    private final UnusedIdFinder ids;
     /**
      * The resources that this Bundle creates or updates. Each key combines a resource's card, type and id, and maps to
      * the Bundle entry that writes the resource.
@@ -49,7 +50,12 @@ final class StoredResourceMatcher {
      * @param writable tests whether this organization may write a resource type
      */
     StoredResourceMatcher(
-            SqlSession session, OrganizationId self, Predicate<String> writable, SourceVersionComparator versions) {
+            SqlSession session,
+            OrganizationId self,
+            Predicate<String> writable,
+            SourceVersionComparator versions,
+            UnusedIdFinder ids) {
+        this.ids = ids;
         this.versions = versions;
         this.resources = new ResourceRepository(session);
         this.entries = new EntryTable(session);
@@ -87,10 +93,11 @@ final class StoredResourceMatcher {
      * Finds the resource that this organization stored earlier from the same source URL or UUID as the given Bundle
      * entry. All cards are searched, so the result may belong to another patient.
      */
-    Optional<CurrentResourceVersion> findOwn(Entry entry) {
+    Optional<CurrentResourceVersion> findOwn(int index, Entry entry) {
         SourceResourceIdentity source = SourceResourceIdentity.of(entry);
         return source.isGlobal()
                 ? Stream.of(source.id(), source.alternativeId(self, 1))
+                        .filter(id -> ids.mayBeUsed(index, id))
                         .flatMap(id -> resources.find(entry.type(), id).stream())
                         .filter(this::isOurs)
                         .findFirst()
@@ -104,7 +111,7 @@ final class StoredResourceMatcher {
                     .anyMatch(copy -> ProviderIdentityComparator.isSame(provider.tree(), resources.tree(copy)));
         }
         // A separate matcher is needed, because locating an entry reserves its id.
-        return new StoredResourceMatcher(resources.session(), self, writable, versions)
+        return new StoredResourceMatcher(resources.session(), self, writable, versions, ids)
                 .locate(card, provider)
                 .known()
                 .isPresent();
@@ -148,7 +155,9 @@ final class StoredResourceMatcher {
         int rivals = 0;
         for (int attempt = 1; rivals < MAX_ENTRIES_PER_ID; attempt++) {
             EntryPlanState other = taken.get(key(card, type, id));
-            Optional<CurrentResourceVersion> stored = resources.onCard(card, Optional.of(type), id);
+            boolean mayBeUsed = ids.mayBeUsed(entryPlan.index, card, id);
+            Optional<CurrentResourceVersion> stored =
+                    mayBeUsed ? resources.onCard(card, Optional.of(type), id) : Optional.empty();
             String next = source.alternativeId(self, attempt);
             if (other != null && versions.isVersion(source, entryPlan, other)) {
                 return new EntryLocation(id, stored, twin(other));
@@ -156,7 +165,7 @@ final class StoredResourceMatcher {
             if (other == null
                     && (stored.isPresent()
                             ? isSame(source, entryPlan, stored.get())
-                            : isFree(card, source, entryPlan, id, next))) {
+                            : ((!mayBeUsed && source.isGlobal()) || isFree(card, source, entryPlan, id, next)))) {
                 Optional<CurrentResourceVersion> known = stored.or(() -> findLegacy(card, source, entryPlan));
                 String resolvedId = known.map(CurrentResourceVersion::id).orElse(id);
                 taken.put(key(card, type, resolvedId), entryPlan);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -77,6 +78,16 @@ public final class StoredCardView implements ReviewerCardView {
     public static StoredCardView underOwnReview(
             LocalMember self, SqlSession session, ParsedEntryCache resources, CardId card, Set<ChangeId> needs) {
         return new StoredCardView(self, session, resources, card, needs, true);
+    }
+
+    /** Reads the entries with these ids together, so that their lookups need no further queries. */
+    public void prefetch(Stream<String> ids) {
+        List<String> unread = ids.distinct()
+                .filter(id -> FhirReference.isId(id) && !versionsById.containsKey(id))
+                .toList();
+        Map<String, List<LiveVersion>> found = entries.liveVersions(card, unread, includeOwn).stream()
+                .collect(Collectors.groupingBy(live -> live.version().id()));
+        unread.forEach(id -> versionsById.put(id, found.getOrDefault(id, List.of())));
     }
 
     @Override

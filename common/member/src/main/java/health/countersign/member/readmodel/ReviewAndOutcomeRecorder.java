@@ -20,11 +20,12 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.ReviewResponseTable;
+import health.countersign.store.proposal.ReviewResponseTable.ReceivedResponse;
 import io.vertx.core.Future;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -54,9 +55,6 @@ public record ReviewAndOutcomeRecorder(
      */
     private record OutcomeEffects(List<ChangeId> endorsed, List<ChangeId> ended, List<OutboxRecord> resubmissions) {}
 
-    /** An approval or refusal, with the time at which Kafka appended it. */
-    private record ReceivedResponse(ReviewResponse response, Instant appended) {}
-
     /** Stores the approvals and refusals from one Kafka poll. */
     public Future<Void> onResponses(RecordBatch poll) {
         List<ReceivedResponse> responses = poll.records().stream()
@@ -67,9 +65,11 @@ public record ReviewAndOutcomeRecorder(
         if (responses.isEmpty()) {
             return Future.succeededFuture();
         }
-        return store.updateDeferred(session -> responses.forEach(
-                        received -> new ReviewResponseTable(session).add(received.response(), received.appended())))
-                .mapEmpty();
+        Consumer<SqlSession> write = session -> new ReviewResponseTable(session).addAll(responses);
+        // A rejection is reported only with its refusals, but no client waits for an approval.
+        return responses.stream().allMatch(received -> received.response() instanceof ReviewResponse.Approval)
+                ? store.updateDeferred(write)
+                : store.update(write);
     }
 
     private static Optional<ReviewResponse> toResponse(Event event) {

@@ -9,6 +9,8 @@ import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.card.ContentDecryptionResult.Opened;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.ParsedEntryCache;
@@ -87,7 +89,7 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
                 authorizationContext(header, opened, now));
         return new ConfidentialClaimReview(session, header, opened).onlyRestricts(change)
                 ? new ReviewVerdict(List.of(), List.of())
-                : rules.review(change, view(header));
+                : rules.review(change, view(header, change));
     }
 
     /** The lane's epoch counts too, so that an author cannot avoid the rules by naming an earlier one. */
@@ -106,9 +108,16 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
                 : Optional.empty();
     }
 
-    private ReviewerCardView view(Header header) {
+    private ReviewerCardView view(Header header, ProposedChange change) {
         StoredCardView card =
                 StoredCardView.underReview(self, session, resources, header.card(), header.dependencies());
+        card.prefetch(change.entries().stream()
+                .flatMap(entry -> Stream.concat(
+                        Stream.of(entry.id()),
+                        entry.references()
+                                .map(FoundReference::reference)
+                                .filter(FhirReference::isLocal)
+                                .map(FhirReference::id))));
         boolean holdsClaims = header.section() == Section.BILLING || header.section() == Section.INSURANCE;
         return holdsClaims ? card.withLinkedCards() : card;
     }

@@ -75,7 +75,7 @@ public final class StoreExecutor {
     }
 
     /**
-     * Writes to the store when latency does not matter. It is cheaper than {@link #write}, but may take about 100 ms
+     * Writes to the store when latency does not matter. It is cheaper than {@link #write}, but may take about 250 ms
      * longer.
      */
     public <T> Future<T> writeDeferred(Function<SqlSession, T> work) {

@@ -9,6 +9,7 @@ import health.countersign.domain.LaneState;
 import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.ledger.Transaction;
 import health.countersign.ledger.UnsignedTransaction;
@@ -17,9 +18,11 @@ import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.EpochTable;
 import health.countersign.store.ledger.LaneHeadTable;
 import health.countersign.store.ledger.LaneHeadTable.Head;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -151,6 +154,7 @@ final class LaneStateCache {
         private final Map<CardId, CardSequenceNumber> numbers = BoundedMap.lru(CACHE_SIZE);
         private LaneState stored;
         private CommittedChangeTable changes;
+        private TouchVersionTable versions;
 
         StoredState(int lane, Head head, long version) {
             this.version = version;
@@ -161,11 +165,13 @@ final class LaneStateCache {
         <T> T withSession(SqlSession session, Supplier<T> action) {
             stored = new LaneHeadTable(session).state(lane);
             changes = new CommittedChangeTable(session);
+            versions = new TouchVersionTable(session);
             try {
                 return action.get();
             } finally {
                 stored = null;
                 changes = null;
+                versions = null;
             }
         }
 
@@ -202,6 +208,16 @@ final class LaneStateCache {
         @Override
         public Optional<ChangeId> current(CardId card, TouchKey key) {
             return current.computeIfAbsent(new Key(card, key), ignored -> stored.current(card, key));
+        }
+
+        @Override
+        public void prefetch(CardId card, List<Touch> touches) {
+            List<TouchKey> unread = touches.stream()
+                    .map(Touch::key)
+                    .filter(key -> !current.containsKey(new Key(card, key)))
+                    .toList();
+            Map<TouchKey, ChangeId> found = versions.current(card, unread);
+            unread.forEach(key -> current.put(new Key(card, key), Optional.ofNullable(found.get(key))));
         }
 
         @Override

@@ -34,6 +34,7 @@ import health.countersign.store.proposal.TouchVersionTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -96,12 +97,13 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
      */
     Set<ChangeId> requires(boolean complete) {
         Set<ChangeId> needed = new HashSet<>();
-        for (int i = 0; i < submission.resources().size(); i++) {
+        List<List<FoundReference>> references = referencesToCard();
+        card.prefetch(references.stream()
+                .flatMap(List::stream)
+                .map(found -> found.reference().id()));
+        for (int i = 0; i < references.size(); i++) {
             String pointer = "/entries/" + i;
-            FoundReference.in(submission.resources().get(i))
-                    .filter(found -> found.reference().isLocal()
-                            && findInSubmission(found.reference()).isEmpty())
-                    .forEach(found -> require(found, pointer, needed, complete));
+            references.get(i).forEach(found -> require(found, pointer, needed, complete));
         }
         needed.removeIf(new CommittedChangeTable(session)::isCommitted);
         needed.addAll(submission.requires());
@@ -149,6 +151,19 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
         members.stream().filter(named::containsKey).map(named::get).forEach(requires::add);
         return members.stream()
                 .flatMap(member -> epoch.document().organization(member).stream())
+                .toList();
+    }
+
+    /** Returns, for each entry, its local references whose targets are not in the submission. */
+    private List<List<FoundReference>> referencesToCard() {
+        Map<FhirReference, Boolean> isOutside = new HashMap<>();
+        return submission.resources().stream()
+                .map(resource -> FoundReference.in(resource)
+                        .filter(found -> isOutside.computeIfAbsent(
+                                found.reference(),
+                                target -> target.isLocal()
+                                        && findInSubmission(target).isEmpty()))
+                        .toList())
                 .toList();
     }
 

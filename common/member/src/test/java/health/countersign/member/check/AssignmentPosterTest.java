@@ -21,6 +21,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.proposal.ReviewResponseTable;
+import health.countersign.store.proposal.ReviewResponseTable.ReceivedResponse;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +62,8 @@ class AssignmentPosterTest extends CheckTestBase {
                         posting.proposal().header().consortium(),
                         posting.proposal().id(),
                         List.of(ReviewFinding.of("posting-invalid")));
-        office.run(session -> new ReviewResponseTable(session).add(refusal, InMemoryConsortium.NOW));
+        office.run(session -> new ReviewResponseTable(session)
+                .addAll(List.of(new ReceivedResponse(refusal, InMemoryConsortium.NOW))));
         consortium.reject(posting, List.of(payer.self().id()));
 
         assertUndoes(step().orElseThrow());

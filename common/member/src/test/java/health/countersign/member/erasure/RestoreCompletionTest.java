@@ -16,6 +16,7 @@ import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.backup.PendingRestore;
 import health.countersign.store.proposal.ReviewResponseTable;
+import health.countersign.store.proposal.ReviewResponseTable.ReceivedResponse;
 import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +41,7 @@ class RestoreCompletionTest extends InMemoryConsortiumTestBase {
         ReviewResponse refusal = refusalSignedBy(clinic, proposal);
 
         assertThat(clinic.receive(proposal)).isEmpty();
-        clinic.run(session -> new ReviewResponseTable(session).add(refusal, NOW));
+        clinic.run(session -> new ReviewResponseTable(session).addAll(List.of(new ReceivedResponse(refusal, NOW))));
         assertThat(resumeReviews()).isEmpty();
         complete();
 
@@ -51,7 +52,8 @@ class RestoreCompletionTest extends InMemoryConsortiumTestBase {
     void responseThatAnotherMemberForgedIsIgnored() {
         ProposalSubmitted proposal = hospital.sign(change(card, observation("o1", "final")));
         clinic.receive(proposal);
-        clinic.run(session -> new ReviewResponseTable(session).add(refusalSignedBy(hospital, proposal), NOW));
+        clinic.run(session -> new ReviewResponseTable(session)
+                .addAll(List.of(new ReceivedResponse(refusalSignedBy(hospital, proposal), NOW))));
 
         complete();
 

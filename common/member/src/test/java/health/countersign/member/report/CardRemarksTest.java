@@ -13,6 +13,7 @@ import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Signature;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.store.proposal.ReviewResponseTable;
+import health.countersign.store.proposal.ReviewResponseTable.ReceivedResponse;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,8 @@ class CardRemarksTest extends InMemoryConsortiumTestBase {
     }
 
     private void receive(Approval approval) {
-        hospital.run(session -> new ReviewResponseTable(session).add(approval, Instant.EPOCH));
+        hospital.run(session ->
+                new ReviewResponseTable(session).addAll(List.of(new ReceivedResponse(approval, Instant.EPOCH))));
     }
 
     private List<String> remarks(String list, String id) {

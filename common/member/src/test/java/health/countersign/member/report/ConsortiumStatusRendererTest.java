@@ -9,8 +9,10 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.store.proposal.ReviewResponseTable;
+import health.countersign.store.proposal.ReviewResponseTable.ReceivedResponse;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,8 @@ class ConsortiumStatusRendererTest extends InMemoryConsortiumTestBase {
         MemberNode own = consortium.member("hospital-a");
         ProposalSubmitted opening = own.sign(InMemoryConsortium.opening(CardId.random()));
         ReviewResponse response = consortium.deliver(opening).get("clinic");
-        own.run(session -> new ReviewResponseTable(session).add(response, InMemoryConsortium.NOW.plusSeconds(1)));
+        own.run(session -> new ReviewResponseTable(session)
+                .addAll(List.of(new ReceivedResponse(response, InMemoryConsortium.NOW.plusSeconds(1)))));
 
         assertThat(members(own, 10, "silentSince")).isEmpty();
         assertThat(members(own, 31, "silentSince")).containsOnly(Map.entry("hospital-b", InMemoryConsortium.NOW));

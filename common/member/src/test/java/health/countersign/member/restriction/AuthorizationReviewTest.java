@@ -18,6 +18,7 @@ import health.countersign.rules.EntryOrigin;
 import health.countersign.store.content.Content;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.ReviewResponseTable;
+import health.countersign.store.proposal.ReviewResponseTable.ReceivedResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -145,7 +146,9 @@ class AuthorizationReviewTest extends EvidenceTestBase {
                 .write(session -> ProposalDelivery.deliver(member(A).reviewer(), session, change, appended))
                 .orElseThrow();
         assertThat(response).isInstanceOf(ReviewResponse.Approval.class);
-        member(A).run(session -> new ReviewResponseTable(session).add(response, appended));
+        member(A)
+                .run(session ->
+                        new ReviewResponseTable(session).addAll(List.of(new ReceivedResponse(response, appended))));
         return ((ReviewResponse.Approval) response)
                 .remarks().stream().map(ReviewFinding::code).toList();
     }

@@ -10,6 +10,7 @@ import health.countersign.fhir.authorization.PasExtension;
 import health.countersign.member.claim.AuthorizationStatistics;
 import health.countersign.member.erasure.ErasureFixture;
 import health.countersign.store.proposal.ReviewResponseTable;
+import health.countersign.store.proposal.ReviewResponseTable.ReceivedResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,9 @@ class AuthorizationTimelineTest extends AuthorizationReportTestBase {
         assertThat(values(timelines(OFFICE).get(0), "elapsedSeconds", "timesConfirmed"))
                 .isEqualTo("60 false");
 
-        member(OFFICE).run(session -> new ReviewResponseTable(session).add(responses.get(A), now));
+        member(OFFICE)
+                .run(session ->
+                        new ReviewResponseTable(session).addAll(List.of(new ReceivedResponse(responses.get(A), now))));
 
         assertThat(values(timelines(OFFICE).get(0), "elapsedSeconds", "timesConfirmed"))
                 .isEqualTo("90 true");

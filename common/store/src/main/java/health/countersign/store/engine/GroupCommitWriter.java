@@ -25,9 +25,9 @@ public final class GroupCommitWriter implements AutoCloseable {
 
     /**
      * The maximum time for which a low-priority write is held back, so that it can share a database transaction with an
-     * urgent write.
+     * urgent write. A change's approvals and seal are thus usually stored together with its commit.
      */
-    private static final long BACKGROUND_DELAY_NANOS = 100_000_000;
+    private static final long BACKGROUND_DELAY_NANOS = 250_000_000;
 
     /**
      * The minimum interval between group commits. Waiting lets more writes share each commit, which lowers the cost per
@@ -76,17 +76,18 @@ public final class GroupCommitWriter implements AutoCloseable {
             return failure == null;
         }
 
+        /** Runs the task in the open savepoint, and leaves a new one open. Setting it also sends any queued writes. */
         void run(SqlSession session) {
             int before = session.pendingWrites().size();
-            session.control("SAVEPOINT work");
             try {
                 result = task.apply(session);
+                session.queueControl("RELEASE work");
+                session.control("SAVEPOINT work");
             } catch (RuntimeException e) {
                 failure = e;
                 rollBackToSavepoint(session, e);
                 session.pendingWrites().truncate(before);
             }
-            session.control("RELEASE work");
         }
 
         /**
@@ -299,7 +300,9 @@ public final class GroupCommitWriter implements AutoCloseable {
         try {
             boolean alone = begin(session) && group.size() == 1;
             if (!alone) {
+                session.control("SAVEPOINT work");
                 group.forEach(work -> work.run(session));
+                session.queueControl("RELEASE work");
             } else if (!group.get(0).runAlone(session)) {
                 engine.rollback(session);
                 return;

@@ -14,22 +14,32 @@ import org.flywaydb.core.api.exception.FlywayValidateException;
  */
 record Migrations(Map<String, String> placeholders) {
     static final Migrations SQLITE = new Migrations(Map.of(
-            "text", "TEXT",
-            "bytes", "BLOB",
-            "number", "INTEGER",
-            "now", "(CAST(unixepoch('subsec') * 1000 AS INTEGER))",
-            "clustered", "WITHOUT ROWID",
-            "immutable_actor", """
+            "text",
+            "TEXT",
+            "bytes",
+            "BLOB",
+            "number",
+            "INTEGER",
+            "now",
+            "(CAST(unixepoch('subsec') * 1000 AS INTEGER))",
+            "clustered",
+            "WITHOUT ROWID",
+            "postgres_only",
+            "--",
+            "immutable_actor",
+            """
             CREATE TRIGGER read_records_actor_is_immutable BEFORE UPDATE OF actor ON read_records
                 BEGIN SELECT RAISE(ABORT, 'only the query and the purpose of an entry can be redacted'); END;
             """,
-            "append_only", """
+            "append_only",
+            """
             CREATE TRIGGER read_records_stay BEFORE DELETE ON read_records
                 BEGIN SELECT RAISE(ABORT, 'what was read stays recorded'); END;
             CREATE TRIGGER read_records_do_not_change BEFORE UPDATE ON read_records
                 BEGIN SELECT RAISE(ABORT, 'what was read stays recorded'); END;
             """,
-            "redact_only", """
+            "redact_only",
+            """
             DROP TRIGGER IF EXISTS read_records_do_not_change;
             CREATE TRIGGER read_records_do_not_change
                 BEFORE UPDATE OF number, at, organization, subject, card, hash ON read_records
@@ -53,6 +63,8 @@ record Migrations(Map<String, String> placeholders) {
             "now",
             "(CAST(extract(epoch FROM clock_timestamp()) * 1000 AS BIGINT))",
             "clustered",
+            "",
+            "postgres_only",
             "",
             "immutable_actor",
             "",

@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 public record PostgresConnections(PostgresSettings settings, Duration maxLockWait) {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresConnections.class);
     private static final String SEARCH_PATH = "search_path";
+    private static final int CACHED_STATEMENTS = 512;
     private static final long RETRY_NANOS = 500_000_000;
 
     /**
@@ -127,6 +128,8 @@ public record PostgresConnections(PostgresSettings settings, Duration maxLockWai
 
     private PostgresSessionSource source(Login login, Map<String, String> parameters) {
         PostgresSessionSource source = new PostgresSessionSource(parameters);
+        // Each combination of statements that share a round trip takes an entry of the driver's cache.
+        source.setPreparedStatementCacheQueries(CACHED_STATEMENTS);
         applyUrl(source);
         source.setUser(login.user());
         source.setPassword(login.password().map(Secret::reveal).orElse(null));

@@ -1,6 +1,7 @@
 package health.countersign.store.engine;
 
 import com.zaxxer.hikari.HikariDataSource;
+import health.countersign.platform.operations.WorkCounter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -108,7 +109,8 @@ public final class PostgresEngine implements DatabaseDialect {
 
     @Override
     public boolean begin(SqlSession session) {
-        session.control("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
+        WorkCounter.DATABASE_TRANSACTIONS.increment();
+        session.queueControl("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
         if (!session.exists(ACQUIRE_LOCK, writerSource.latestProcess())) {
             throw new StoreUnavailableException(PostgresSessionSource.NEEDS_SESSION_POOLING, null);
         }
@@ -118,6 +120,7 @@ public final class PostgresEngine implements DatabaseDialect {
     @Override
     public long persist(SqlSession session, boolean visible, Runnable onUnknown) {
         mark.write(session);
+        WorkCounter.DATABASE_SYNCS.increment();
         try {
             session.control("COMMIT");
         } catch (StoreException noResponse) {
@@ -195,7 +198,7 @@ public final class PostgresEngine implements DatabaseDialect {
 
     private SqlSession session(HikariDataSource pool) {
         try {
-            return new SqlSession(pool.getConnection(), keyCipher);
+            return SqlSession.onPostgres(pool.getConnection(), keyCipher);
         } catch (SQLException e) {
             throw new StoreUnavailableException("cannot connect to the database: SQL state " + e.getSQLState(), e);
         }

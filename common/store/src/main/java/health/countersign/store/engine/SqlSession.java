@@ -1,14 +1,13 @@
 package health.countersign.store.engine;
 
 import health.countersign.domain.BoundedMap;
+import health.countersign.platform.operations.WorkCounter;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +15,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A database connection with a cache of prepared statements. Not thread-safe. */
 public final class SqlSession implements AutoCloseable {
@@ -27,17 +24,19 @@ public final class SqlSession implements AutoCloseable {
         T read(ResultSet row) throws SQLException;
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(SqlSession.class);
-
     private final Connection connection;
     private static final String ROLLBACK = "ROLLBACK";
     private static final int MAX_CACHED_ROWS = 20_000;
     private static final int MAX_IN_LIST = 64;
+    private static final int MAX_ARRAY_LENGTH = 2_000;
 
     private final KeyCipher keyCipher;
     private final PendingWrites pendingWrites;
+    private final boolean postgres;
+    private final TransactionQueryCache repeated = new TransactionQueryCache();
     private final Map<List<Object>, Object> rowCache = BoundedMap.lru(MAX_CACHED_ROWS);
-    private final Map<String, PreparedStatement> prepared = new HashMap<>();
+    private final StatementExecutor statements;
+    private boolean writing;
 
     public SqlSession(Connection connection) {
         this(connection, KeyCipher.NONE);
@@ -53,9 +52,20 @@ public final class SqlSession implements AutoCloseable {
      * @param pendingWrites receives every write of this session
      */
     SqlSession(Connection connection, KeyCipher keyCipher, PendingWrites pendingWrites) {
+        this(connection, keyCipher, pendingWrites, false);
+    }
+
+    private SqlSession(Connection connection, KeyCipher keyCipher, PendingWrites pendingWrites, boolean postgres) {
+        this.postgres = postgres;
         this.keyCipher = keyCipher;
         this.connection = connection;
+        this.statements = new StatementExecutor(connection);
         this.pendingWrites = pendingWrites;
+    }
+
+    /** Creates a session that saves round trips with arrays and queued statements. */
+    static SqlSession onPostgres(Connection connection, KeyCipher keyCipher) {
+        return new SqlSession(connection, keyCipher, new PendingWrites(false), true);
     }
 
     /** Returns the cipher for the columns that hold secret keys. */
@@ -73,36 +83,60 @@ public final class SqlSession implements AutoCloseable {
 
     /** Returns all rows in the order of the query. */
     public <T> List<T> list(String sql, RowMapper<T> row, Object... arguments) {
-        try (ResultSet rows = prepareAndBind(sql, arguments).executeQuery()) {
+        return statements.query(sql, arguments, rows -> {
             List<T> list = new ArrayList<>();
             while (rows.next()) {
                 list.add(row.read(rows));
             }
             return list;
-        } catch (SQLException e) {
-            throw handleFailure(sql, e);
-        }
+        });
     }
 
     /**
      * Runs a query for many values with few statements, and returns the rows of all of them. The rows of any one value
      * are in the order of the query.
      *
-     * @param sql a query with {@code %s} in place of an {@code IN} list, which must follow all other placeholders
+     * @param sql a query with the condition {@code IN (%s)}, which must follow all other placeholders
      * @param values the distinct values of that list
      */
     public <T> List<T> listIn(String sql, RowMapper<T> row, List<?> values, Object... arguments) {
         List<T> rows = new ArrayList<>();
-        for (int from = 0; from < values.size(); from += MAX_IN_LIST) {
-            List<?> chunk = values.subList(from, Math.min(from + MAX_IN_LIST, values.size()));
+        for (List<?> chunk : chunks(values, postgres ? MAX_ARRAY_LENGTH : MAX_IN_LIST)) {
+            List<Object> all = new ArrayList<>(Arrays.asList(arguments));
+            if (postgres && chunk.size() > 1) {
+                all.add(PostgresArrays.of(connection, chunk));
+                rows.addAll(list(sql.replace("IN (%s)", "= ANY (?)"), row, all.toArray()));
+                continue;
+            }
             // Repeat a value until the length is a power of two, so that only a few statements must be prepared.
             int length = Integer.highestOneBit(2 * chunk.size() - 1);
-            List<Object> all = new ArrayList<>(Arrays.asList(arguments));
             all.addAll(chunk);
             all.addAll(Collections.nCopies(length - chunk.size(), chunk.get(0)));
             rows.addAll(list(sql.replace("%s", "?" + ", ?".repeat(length - 1)), row, all.toArray()));
         }
         return rows;
+    }
+
+    private static <T> List<List<T>> chunks(List<T> all, int size) {
+        List<List<T>> chunks = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += size) {
+            chunks.add(all.subList(from, Math.min(from + size, all.size())));
+        }
+        return chunks;
+    }
+
+    /**
+     * Works like {@link #list} for a query that a transaction is likely to repeat. The result is reused until the
+     * transaction ends or writes to a table of the query. The rows must be few, small and immutable.
+     */
+    public <T> List<T> listRepeated(String sql, RowMapper<T> row, Object... arguments) {
+        return repeated.get(sql, arguments, () -> list(sql, row, arguments));
+    }
+
+    /** Works like {@link #listRepeated} for a query with at most one row. */
+    public <T> Optional<T> oneRepeated(String sql, RowMapper<T> row, Object... arguments) {
+        List<T> rows = listRepeated(sql, row, arguments);
+        return rows.isEmpty() ? Optional.empty() : Optional.of(rows.get(0));
     }
 
     /** Returns all rows as a map. The keys must be unique. */
@@ -113,11 +147,8 @@ public final class SqlSession implements AutoCloseable {
 
     /** Returns the first row, if any. */
     public <T> Optional<T> one(String sql, RowMapper<T> row, Object... arguments) {
-        try (ResultSet rows = prepareAndBind(sql, arguments).executeQuery()) {
-            return rows.next() ? Optional.ofNullable(row.read(rows)) : Optional.empty();
-        } catch (SQLException e) {
-            throw handleFailure(sql, e);
-        }
+        return statements.query(
+                sql, arguments, rows -> rows.next() ? Optional.ofNullable(row.read(rows)) : Optional.empty());
     }
 
     /**
@@ -157,11 +188,25 @@ public final class SqlSession implements AutoCloseable {
 
     /** Executes a statement and returns the number of changed rows. */
     public int update(String sql, Object... arguments) {
-        int rows = execute(sql, arguments);
+        repeated.onWrite(sql);
+        int rows = statements.update(sql, arguments);
         if (rows > 0) {
             pendingWrites.add(sql, arguments);
         }
         return rows;
+    }
+
+    /**
+     * Executes a statement whose result is not needed. In a write transaction on PostgreSQL, it is sent together with
+     * the next statement, so its failure can be reported later in the same write.
+     */
+    public void queueUpdate(String sql, Object... arguments) {
+        if (postgres && writing) {
+            repeated.onWrite(sql);
+            statements.queue(sql, arguments);
+        } else {
+            update(sql, arguments);
+        }
     }
 
     /**
@@ -187,17 +232,32 @@ public final class SqlSession implements AutoCloseable {
 
     /** Executes a statement that begins or ends a transaction or a savepoint. */
     void control(String sql) {
-        if (sql.startsWith(ROLLBACK)) {
-            rowCache.clear();
-        }
-        execute(sql);
+        track(sql);
+        statements.update(sql);
     }
 
-    private int execute(String sql, Object... arguments) {
-        try {
-            return prepareAndBind(sql, arguments).executeUpdate();
-        } catch (SQLException e) {
-            throw handleFailure(sql, e);
+    /** Works like {@link #control}, but may send the statement together with the next one. */
+    void queueControl(String sql) {
+        track(sql);
+        if (postgres) {
+            statements.queue(sql);
+        } else {
+            statements.update(sql);
+        }
+    }
+
+    private void track(String control) {
+        if (control.startsWith(ROLLBACK)) {
+            statements.discardQueued();
+            rowCache.clear();
+            repeated.clear();
+        }
+        if (control.startsWith("BEGIN")) {
+            writing = true;
+            repeated.begin();
+        } else if (control.equals("COMMIT") || control.equals(ROLLBACK)) {
+            writing = false;
+            repeated.end();
         }
     }
 
@@ -205,6 +265,25 @@ public final class SqlSession implements AutoCloseable {
     public void updateEach(String sql, List<Object[]> rows) {
         executeEach(sql, rows);
         rows.forEach(arguments -> pendingWrites.add(sql, arguments));
+    }
+
+    /**
+     * Inserts many rows, on PostgreSQL with a single {@linkplain #queueUpdate queued} statement. With {@code ON
+     * CONFLICT DO UPDATE}, the rows must have distinct keys.
+     *
+     * @param sql the {@code INSERT} of one row, whose {@code VALUES} list has all placeholders, and no parentheses
+     * @param rows strings, integers or byte arrays; only strings may be null
+     */
+    public void insertAll(String sql, List<Object[]> rows) {
+        if (rows.size() == 1) {
+            queueUpdate(sql, rows.get(0));
+        } else if (postgres) {
+            chunks(rows, MAX_ARRAY_LENGTH)
+                    .forEach(chunk -> queueUpdate(
+                            PostgresArrays.insertFromArrays(sql), PostgresArrays.columns(connection, chunk)));
+        } else {
+            updateEach(sql, rows);
+        }
     }
 
     /**
@@ -218,39 +297,16 @@ public final class SqlSession implements AutoCloseable {
     }
 
     private void executeEach(String sql, List<Object[]> rows) {
-        try {
-            PreparedStatement statement = prepare(sql);
-            for (Object[] arguments : rows) {
-                bind(statement, arguments);
-                statement.addBatch();
-            }
-            statement.executeBatch();
-        } catch (SQLException e) {
-            throw handleFailure(sql, e);
-        }
-    }
-
-    /**
-     * Converts an SQL failure to a store exception, and removes the failed prepared statement from the cache. Some
-     * failures, such as a full disk, leave a statement permanently unusable, so the statement must be prepared again on
-     * its next use.
-     */
-    private StoreException handleFailure(String sql, SQLException failure) {
-        PreparedStatement broken = prepared.remove(sql);
-        if (broken != null) {
-            try {
-                broken.close();
-            } catch (SQLException onClosing) {
-                failure.addSuppressed(onClosing);
-            }
-        }
-        return StoreException.of(failure);
+        repeated.onWrite(sql);
+        statements.updateEach(sql, rows);
     }
 
     /** Runs the work on one consistent snapshot of the store. */
     public <T> T inSnapshot(Function<SqlSession, T> work) {
+        WorkCounter.DATABASE_TRANSACTIONS.increment();
         try {
             connection.setAutoCommit(false);
+            repeated.begin();
             T result = work.apply(this);
             end();
             return result;
@@ -263,6 +319,7 @@ public final class SqlSession implements AutoCloseable {
     }
 
     private void end() throws SQLException {
+        repeated.end();
         connection.rollback();
         connection.setAutoCommit(true);
     }
@@ -285,29 +342,6 @@ public final class SqlSession implements AutoCloseable {
             connection.close();
         } catch (SQLException e) {
             throw StoreException.of(e);
-        }
-    }
-
-    private PreparedStatement prepareAndBind(String sql, Object... arguments) throws SQLException {
-        PreparedStatement statement = prepare(sql);
-        bind(statement, arguments);
-        return statement;
-    }
-
-    private PreparedStatement prepare(String sql) throws SQLException {
-        PreparedStatement statement = prepared.get(sql);
-        if (statement == null) {
-            // The text has only placeholders for the values, so it contains no patient data.
-            LOG.atTrace().addKeyValue("sql", sql).log("preparing a statement");
-            statement = connection.prepareStatement(sql);
-            prepared.put(sql, statement);
-        }
-        return statement;
-    }
-
-    private static void bind(PreparedStatement statement, Object... arguments) throws SQLException {
-        for (int i = 0; i < arguments.length; i++) {
-            statement.setObject(i + 1, arguments[i]);
         }
     }
 }

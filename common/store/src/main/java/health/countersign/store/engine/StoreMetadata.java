@@ -5,7 +5,7 @@ import java.util.Optional;
 /** Named values that a store records about itself. */
 public record StoreMetadata(SqlSession session) {
     public Optional<String> get(String name) {
-        return session.one("SELECT value FROM meta WHERE name = ?", row -> row.getString(1), name);
+        return session.oneRepeated("SELECT value FROM meta WHERE name = ?", row -> row.getString(1), name);
     }
 
     /** Returns a numeric value, or 0 if it is not set. */

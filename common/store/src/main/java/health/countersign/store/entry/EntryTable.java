@@ -16,10 +16,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Stores every version of the card entries that this organization can read. */
@@ -117,14 +120,14 @@ public record EntryTable(SqlSession session) {
                 new PatientIndex(session).add(change, position, entry.id(), entry.body());
             }
         }
-        session.updateEach(
+        session.insertAll(
                 "INSERT INTO entries (ord, place, card, section, type, id, body, listed)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?, 1) ON CONFLICT DO NOTHING",
                 rows);
     }
 
     private long ord(ChangeId change) {
-        return session.one("SELECT ord FROM proposals WHERE change_id = ?", row -> row.getLong(1), change.hex())
+        return session.oneRepeated("SELECT ord FROM proposals WHERE change_id = ?", row -> row.getLong(1), change.hex())
                 .orElseThrow();
     }
 
@@ -164,7 +167,7 @@ public record EntryTable(SqlSession session) {
      */
     public void commit(CardId card, ChangeId change, List<EntryKey> entries) {
         long ord = ord(change);
-        session.updateEach(
+        session.insertAll(
                 "INSERT INTO current_entries (card, type, id, section, ord, place, listed) VALUES (?, ?, ?, ?, ?, ?, ?)"
                         + " ON CONFLICT (card, type, id) DO UPDATE SET section = excluded.section,"
                         + " ord = excluded.ord, place = excluded.place, listed = excluded.listed",
@@ -278,14 +281,19 @@ public record EntryTable(SqlSession session) {
      * @param includeSubmitted see {@link #proposed(CardId, boolean)}
      */
     public List<LiveVersion> liveVersions(CardId card, String id, boolean includeSubmitted) {
-        return session.list(
+        return liveVersions(card, List.of(id), includeSubmitted);
+    }
+
+    /** Works like {@link #liveVersions(CardId, String, boolean)} for many distinct ids. */
+    public List<LiveVersion> liveVersions(CardId card, List<String> ids, boolean includeSubmitted) {
+        return session.listIn(
                 "SELECT " + COLUMNS + ", p.state FROM entries e JOIN proposals p ON p.ord = e.ord"
-                        + " WHERE e.card = ? AND e.id = ? AND (p.state IN (?, 'pending', 'endorsed')"
+                        + " WHERE e.card = ? AND (p.state IN (?, 'pending', 'endorsed')"
                         + " OR EXISTS (SELECT 1 FROM current_entries c WHERE c.card = e.card AND c.type = e.type"
-                        + " AND c.id = e.id AND c.ord = e.ord))" + IN_ORDER,
+                        + " AND c.id = e.id AND c.ord = e.ord)) AND e.id IN (%s)" + IN_ORDER,
                 row -> new LiveVersion(row(row), !row.getString(7).equals(ProposalState.COMMITTED.wire())),
+                ids,
                 card.value(),
-                id,
                 firstState(includeSubmitted));
     }
 
@@ -328,6 +336,16 @@ public record EntryTable(SqlSession session) {
                 row -> new ChangeId(row.getString(1)),
                 card.value(),
                 id);
+    }
+
+    /** Returns those of the ids with which no stored change of the card writes an entry, regardless of its outcome. */
+    public Set<String> unusedIds(CardId card, Collection<String> ids) {
+        Set<String> unused = new HashSet<>(ids);
+        session.listIn(
+                        "SELECT id FROM entries WHERE card = ? AND id IN (%s)",
+                        row -> row.getString(1), List.copyOf(unused), card.value())
+                .forEach(unused::remove);
+        return unused;
     }
 
     /** Returns whether any change ever wrote an entry with this type and id, regardless of its outcome. */

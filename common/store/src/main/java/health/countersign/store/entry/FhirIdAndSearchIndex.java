@@ -18,7 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
@@ -86,16 +88,44 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
                                 row.getString(3).equals(self.value())),
                         change.hex())
                 .orElseThrow();
+        Map<EntryKey, SearchIndexEntry> index = new LinkedHashMap<>();
+        entries.forEach(entry -> index.put(entry, indexer.apply(entry.position())));
+        boolean inserted = insertIfAllNew(origin, index);
         PatientSimilarityIndex matches = new PatientSimilarityIndex(session);
         List<Object[]> keys = new ArrayList<>();
         for (EntryKey entry : entries) {
-            SearchIndexEntry indexed = indexer.apply(entry.position());
-            patient(card, entry).map(CurrentResourceVersion::version).ifPresent(matches::remove);
-            store(origin, entry, indexed);
+            SearchIndexEntry indexed = index.get(entry);
+            if (!inserted) {
+                patient(card, entry).map(CurrentResourceVersion::version).ifPresent(matches::remove);
+                store(origin, entry, indexed);
+            }
             indexed.keys().forEach(key -> keys.add(new Object[] {key, origin.ord(), entry.position()}));
             patient(card, entry).ifPresent(matches::add);
         }
-        session.updateEach(INSERT_KEY, keys);
+        session.insertAll(INSERT_KEY, keys);
+    }
+
+    /**
+     * Inserts the entries with one statement, if they are all new and get their preferred ids, as in an import.
+     * Otherwise, it changes nothing, because collisions must be resolved in the order of the entries.
+     */
+    private boolean insertIfAllNew(Origin origin, Map<EntryKey, SearchIndexEntry> index) {
+        if (index.size() == 1 || countRows(origin) > 0) {
+            return false;
+        }
+        List<Object[]> rows = new ArrayList<>();
+        index.forEach((entry, indexed) -> rows.add(row(origin, entry, preferredName(origin, entry, indexed), indexed)));
+        session.insertAll(INSERT + " ON CONFLICT DO NOTHING", rows);
+        boolean complete = countRows(origin) == rows.size();
+        if (!complete) {
+            session.update("DELETE FROM resources WHERE ord = ?", origin.ord());
+        }
+        return complete;
+    }
+
+    private int countRows(Origin origin) {
+        return session.one("SELECT count(*) FROM resources WHERE ord = ?", row -> row.getInt(1), origin.ord())
+                .orElseThrow();
     }
 
     /** Returns the currently indexed version of a Patient entry, or empty if the entry is not a Patient. */
@@ -143,18 +173,21 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
     }
 
     private boolean insert(String sql, Origin origin, EntryKey entry, NameOwner owner, SearchIndexEntry indexed) {
-        int rows = session.update(
-                sql,
-                origin.ord(),
-                entry.position(),
-                entry.type(),
-                owner.name(),
-                origin.card().value(),
-                entry.id(),
-                owner.height(),
-                indexed.search(),
-                indexed.globalId());
-        return rows > 0;
+        return session.update(sql, row(origin, entry, owner, indexed)) > 0;
+    }
+
+    private static Object[] row(Origin origin, EntryKey entry, NameOwner owner, SearchIndexEntry indexed) {
+        return new Object[] {
+            origin.ord(),
+            entry.position(),
+            entry.type(),
+            owner.name(),
+            origin.card().value(),
+            entry.id(),
+            owner.height(),
+            indexed.search(),
+            indexed.globalId()
+        };
     }
 
     /**

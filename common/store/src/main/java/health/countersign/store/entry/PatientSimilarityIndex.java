@@ -12,10 +12,16 @@ import health.countersign.store.entry.CurrentResourceVersion.Version;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -38,6 +44,13 @@ public record PatientSimilarityIndex(SqlSession session) {
     private static final int BATCH_SIZE = 200;
     private static final int DIGEST_LENGTH = 16;
     private static final int CANDIDATES_PER_QUERY = 20;
+    private static final int KEYS_PER_QUERY = 10;
+    private static final String SELECT_BLOCKS = String.join(
+            " UNION ALL ",
+            Collections.nCopies(
+                    KEYS_PER_QUERY,
+                    "SELECT * FROM (SELECT ord, place, digest FROM match_keys WHERE digest = ? LIMIT "
+                            + (MAX_PATIENTS_PER_KEY + 1) + ") AS block"));
 
     private static final String SELECT_CANDIDATES = "SELECT " + CurrentResourceVersion.COLUMNS + ", e.body"
             + " FROM resources r CROSS JOIN entries e WHERE e.ord = r.ord AND e.place = r.place AND ("
@@ -64,12 +77,7 @@ public record PatientSimilarityIndex(SqlSession session) {
      */
     Set<Version> candidates(NormalizedPatientProfile wanted) {
         Set<Version> candidates = new LinkedHashSet<>();
-        digests(wanted).stream()
-                .map(digest -> session.list(
-                        "SELECT ord, place FROM match_keys WHERE digest = ? LIMIT ?",
-                        PatientSimilarityIndex::version,
-                        digest,
-                        MAX_PATIENTS_PER_KEY + 1))
+        blocks(digests(wanted)).stream()
                 .filter(block -> block.size() <= MAX_PATIENTS_PER_KEY)
                 .sorted(Comparator.comparingInt(List::size))
                 .flatMap(List::stream)
@@ -77,6 +85,20 @@ public record PatientSimilarityIndex(SqlSession session) {
                 .limit(MAX_CANDIDATES)
                 .forEach(candidates::add);
         return candidates;
+    }
+
+    /** Returns the Patients that have each lookup key, in the order of the keys. */
+    private Collection<List<Version>> blocks(List<String> digests) {
+        Map<String, List<Version>> blocks = new LinkedHashMap<>();
+        digests.forEach(digest -> blocks.put(digest, new ArrayList<>()));
+        Iterator<String> unread = blocks.keySet().iterator();
+        while (unread.hasNext()) {
+            Object[] keys = new Object[KEYS_PER_QUERY];
+            Arrays.setAll(keys, index -> unread.hasNext() ? unread.next() : "");
+            session.list(SELECT_BLOCKS, row -> Map.entry(row.getString(3), version(row)), keys)
+                    .forEach(found -> blocks.get(found.getKey()).add(found.getValue()));
+        }
+        return blocks.values();
     }
 
     /** Compares a batch of candidates. The last one fills the unused parameters of the statement. */
@@ -107,12 +129,12 @@ public record PatientSimilarityIndex(SqlSession session) {
                 .toList();
         new DuplicateCandidateTable(session).add(patient, onOtherCards);
         addKeys(version, profile);
-        session.update(
+        session.queueUpdate(
                 "UPDATE resources SET match_indexed = 1 WHERE ord = ? AND place = ?", version.ord(), version.place());
     }
 
     void addKeys(Version version, NormalizedPatientProfile profile) {
-        session.updateEach(
+        session.insertAll(
                 "INSERT INTO match_keys (digest, ord, place) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
                 digests(profile).stream()
                         .map(digest -> new Object[] {digest, version.ord(), version.place()})
@@ -124,7 +146,7 @@ public record PatientSimilarityIndex(SqlSession session) {
      * duplicates that were recorded for it.
      */
     void remove(Version patient) {
-        session.update("DELETE FROM match_keys WHERE ord = ? AND place = ?", patient.ord(), patient.place());
+        session.queueUpdate("DELETE FROM match_keys WHERE ord = ? AND place = ?", patient.ord(), patient.place());
         new DuplicateCandidateTable(session).remove(patient);
     }
 

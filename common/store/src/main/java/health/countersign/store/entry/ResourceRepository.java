@@ -18,10 +18,12 @@ import health.countersign.store.ledger.PartialCardTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Queries the committed entries as FHIR resources. */
 public record ResourceRepository(SqlSession session) {
@@ -50,6 +52,14 @@ public record ResourceRepository(SqlSession session) {
                                 type,
                                 name)
                         : Optional.empty());
+    }
+
+    /** Returns those of the UUIDs that are not the FHIR id of any entry. */
+    public Set<String> unusedNames(Collection<String> uuids) {
+        Set<String> unused = new HashSet<>(uuids);
+        session.listIn("SELECT name FROM resources WHERE name IN (%s)", row -> row.getString(1), List.copyOf(unused))
+                .forEach(unused::remove);
+        return unused;
     }
 
     /** Finds a version of an entry, if it is still the current one. */

@@ -44,7 +44,7 @@ public record StaleReceivableTable(SqlSession session) {
         Deque<CardId> next = new ArrayDeque<>(seen);
         while (!next.isEmpty()) {
             CardId each = next.remove();
-            session.update(
+            session.queueUpdate(
                     INSERT + "SELECT ?, ? WHERE EXISTS (SELECT 1 FROM resources WHERE type = 'Claim' AND card = ?)"
                             + " OR EXISTS (SELECT 1 FROM receivable_cards WHERE card = ?)"
                             + " OR EXISTS (SELECT 1 FROM authorization_index WHERE card = ?)" + OR_RENEW,
@@ -60,7 +60,8 @@ public record StaleReceivableTable(SqlSession session) {
 
     /** Marks all cards that have a claim. */
     public void markAll() {
-        session.update(INSERT + "SELECT DISTINCT card, ? FROM resources WHERE type = 'Claim'" + OR_RENEW, newToken());
+        session.queueUpdate(
+                INSERT + "SELECT DISTINCT card, ? FROM resources WHERE type = 'Claim'" + OR_RENEW, newToken());
     }
 
     /** Marks the cards with an erasure, which a replica of an earlier release may have carried out without a mark. */
@@ -124,7 +125,7 @@ public record StaleReceivableTable(SqlSession session) {
 
     /** Leaves a card marked, but excludes it from {@link #pending} until it is marked again. */
     public void makePermanent(Mark mark) {
-        session.update(
+        session.queueUpdate(
                 "UPDATE stale_receivable_cards SET token = ? WHERE card = ? AND token = ?",
                 PERMANENT,
                 mark.card().value(),

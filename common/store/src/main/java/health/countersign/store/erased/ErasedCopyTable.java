@@ -60,7 +60,9 @@ public record ErasedCopyTable(SqlSession session) {
 
     /** Returns whether this organization has erased its copy of a card, and has not been given the card again. */
     public boolean isErased(CardId card) {
-        return session.exists("SELECT 1 FROM erased_copy_states WHERE card = ? AND in_force = 1", card.value());
+        return session.oneRepeated(
+                        "SELECT 1 FROM erased_copy_states WHERE card = ? AND in_force = 1", row -> true, card.value())
+                .isPresent();
     }
 
     /** Returns whether this organization has erased its copy of a change. The change does not have to be stored. */

@@ -20,7 +20,7 @@ public record CardTable(SqlSession session) {
 
     /** Returns the parties of a card, or empty if the card has not been created on the ledger. */
     public Optional<Parties> parties(CardId card) {
-        return session.one(
+        return session.oneRepeated(
                 "SELECT parties FROM cards WHERE card = ?",
                 row -> JsonColumnCodec.parties(row.getBytes(1)),
                 card.value());
@@ -52,7 +52,7 @@ public record CardTable(SqlSession session) {
     }
 
     public void open(Proposal opening) {
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO cards (card, change_id, parties) VALUES (?, ?, ?)",
                 opening.header().card().value(),
                 opening.id().hex(),
@@ -61,7 +61,8 @@ public record CardTable(SqlSession session) {
 
     /** Replaces the parties of a card. */
     public void handOver(CardId card, Parties parties) {
-        session.update("UPDATE cards SET parties = ? WHERE card = ?", JsonColumnCodec.bytes(parties), card.value());
+        session.queueUpdate(
+                "UPDATE cards SET parties = ? WHERE card = ?", JsonColumnCodec.bytes(parties), card.value());
     }
 
     /** Returns a page of the cards on the ledger, without checks, in id order and starting after the given card. */

@@ -113,7 +113,7 @@ public record CommittedChangeTable(SqlSession session) {
 
     public void add(CommittedChange change) {
         LedgerTransactionPosition position = change.position();
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO changes (change_id, card, lane, seq, place, transaction_id, height, evidence)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
                 change.evidence().id().hex(),
@@ -131,7 +131,7 @@ public record CommittedChangeTable(SqlSession session) {
      * sealed (signed) the transaction.
      */
     public void addTransaction(LedgerTransactionPosition position, Collection<OrganizationId> sealedBy) {
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO transactions (transaction_id, lane, seq, height, sealed_by) VALUES (?, ?, ?, ?, ?)"
                         + " ON CONFLICT DO NOTHING",
                 position.transaction(),
@@ -140,7 +140,7 @@ public record CommittedChangeTable(SqlSession session) {
                 position.height(),
                 JsonColumnCodec.bytes(
                         sealedBy.stream().map(OrganizationId::value).sorted().toList()));
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO transaction_times (transaction_id) VALUES (?) ON CONFLICT DO NOTHING",
                 position.transaction());
     }
@@ -190,7 +190,7 @@ public record CommittedChangeTable(SqlSession session) {
 
     public void addViolation(StoredViolation violation, Optional<CardId> card) {
         LedgerTransactionPosition position = violation.position();
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO faults (lane, transaction_id, place, seq, change_id, card, code)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
                 position.lane(),

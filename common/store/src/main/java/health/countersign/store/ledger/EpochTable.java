@@ -23,7 +23,8 @@ public record EpochTable(SqlSession session) {
 
     /** Returns the version of the consortium document that is in effect on a lane. */
     public long version(int lane) {
-        return session.one("SELECT COALESCE(MAX(version), 1) FROM epochs WHERE lane = ?", row -> row.getLong(1), lane)
+        return session.oneRepeated(
+                        "SELECT COALESCE(MAX(version), 1) FROM epochs WHERE lane = ?", row -> row.getLong(1), lane)
                 .orElseThrow();
     }
 

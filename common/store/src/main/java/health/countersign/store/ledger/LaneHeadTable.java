@@ -17,7 +17,7 @@ public record LaneHeadTable(SqlSession session) {
     public record Head(String transaction, long seq, long height) {}
 
     public Optional<Head> head(int lane) {
-        return session.one(
+        return session.oneRepeated(
                 "SELECT head, seq, height FROM lanes WHERE lane = ?",
                 row -> new Head(row.getString(1), row.getLong(2), row.getLong(3)),
                 lane);

@@ -37,7 +37,7 @@ public record PartialCardTable(SqlSession session) {
     }
 
     public List<Cause> of(CardId card) {
-        return session.list(
+        return session.listRepeated(
                 "SELECT why FROM partial_cards WHERE card = ? ORDER BY why",
                 row -> Cause.valueOf(row.getString(1)),
                 card.value());

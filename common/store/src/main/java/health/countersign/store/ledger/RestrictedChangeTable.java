@@ -23,7 +23,7 @@ public record RestrictedChangeTable(SqlSession session) {
     public void add(Proposal change) {
         Header header = change.header();
         if (header.audience().isPresent()) {
-            session.updateEach(
+            session.insertAll(
                     "INSERT INTO restricted_entries (card, touch, change_id, section) VALUES (?, ?, ?, ?)"
                             + " ON CONFLICT DO NOTHING",
                     header.contentTouches().stream()

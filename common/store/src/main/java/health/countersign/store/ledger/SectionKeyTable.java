@@ -43,7 +43,7 @@ public record SectionKeyTable(SqlSession session) {
     public void add(CardId card, Section section, SectionKeyRow keyRow) {
         SectionKeySet keys = keyRow.keys();
         String[] primaryKey = {card.value(), section.wire(), keys.sectionKeyId().hex()};
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO section_keys (card, section, key_id, change_id, index_key, section_key)"
                         + " VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
                 card.value(),
@@ -60,7 +60,7 @@ public record SectionKeyTable(SqlSession session) {
      * without revealing them.
      */
     public void addIndex(CardId card, Section section, ChangeId handover, Bytes index) {
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO index_keys (card, section, change_id, index_key) VALUES (?, ?, ?, ?)"
                         + " ON CONFLICT DO NOTHING",
                 card.value(),

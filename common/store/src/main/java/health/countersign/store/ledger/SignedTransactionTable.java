@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public record SignedTransactionTable(SqlSession session) {
     public void add(String transaction, byte[] body) {
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO signed_transactions (transaction_id, body) VALUES (?, ?) ON CONFLICT DO NOTHING",
                 transaction,
                 body);

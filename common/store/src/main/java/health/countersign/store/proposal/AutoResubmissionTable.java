@@ -24,7 +24,7 @@ public record AutoResubmissionTable(SqlSession session) {
      * @param reviewPeriod how long reviewers have to respond to the first attempt
      */
     public void add(ChangeId change, Duration reviewPeriod) {
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO repeats (ord, millis) VALUES (" + ORD + ", ?)", change.hex(), reviewPeriod.toMillis());
     }
 
@@ -69,7 +69,7 @@ public record AutoResubmissionTable(SqlSession session) {
      * nothing if the old proposal was not registered for automatic resubmission.
      */
     public void replace(ChangeId ended, ChangeId replacement) {
-        session.update(
+        session.queueUpdate(
                 "UPDATE repeats SET times = times + 1, ord = " + ORD + " WHERE ord = " + ORD,
                 replacement.hex(),
                 ended.hex());
@@ -80,12 +80,12 @@ public record AutoResubmissionTable(SqlSession session) {
     }
 
     public void remove(ChangeId change) {
-        session.update("DELETE FROM repeats WHERE ord = " + ORD, change.hex());
+        session.queueUpdate("DELETE FROM repeats WHERE ord = " + ORD, change.hex());
     }
 
     /** Removes the committed proposals from this table, because they no longer need to be resubmitted. */
     public void removeCommitted() {
-        session.update("DELETE FROM repeats WHERE " + COMMITTED);
+        session.queueUpdate("DELETE FROM repeats WHERE " + COMMITTED);
     }
 
     private static Duration reviewPeriod(long firstMillis, int resubmissions) {

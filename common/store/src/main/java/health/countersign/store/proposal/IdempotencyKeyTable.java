@@ -70,8 +70,8 @@ public record IdempotencyKeyTable(SqlSession session) {
             throw new DuplicateRequestException(key, earlier);
         });
         remove(key);
-        session.update("DELETE FROM idempotency WHERE at < ?", now - RETENTION.toMillis());
-        session.update(
+        session.queueUpdate("DELETE FROM idempotency WHERE at < ?", now - RETENTION.toMillis());
+        session.queueUpdate(
                 "INSERT INTO idempotency (organization, subject, key, digest, change_id, answer, at)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?)",
                 key.organization(),
@@ -85,7 +85,7 @@ public record IdempotencyKeyTable(SqlSession session) {
 
     /** Removes a key, so that the same request can be executed again. */
     public void remove(Key key) {
-        session.update(
+        session.queueUpdate(
                 "DELETE FROM idempotency WHERE organization = ? AND subject = ? AND key = ?",
                 key.organization(),
                 key.subject(),

@@ -22,7 +22,7 @@ public record ProposalOutbox(SqlSession session) {
         long ord = session.one("SELECT MAX(ord) FROM outbox", row -> row.getLong(1))
                         .orElse(0L)
                 + 1;
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO outbox (change_id, ord, lane, card, record) VALUES (?, ?, ?, ?, ?)",
                 outboxRecord.change().hex(),
                 ord,
@@ -59,7 +59,7 @@ public record ProposalOutbox(SqlSession session) {
      * Removes the rejected and expired proposals of a lane that were appended to the event log before the given time.
      */
     public void removeFailed(int lane, Instant before) {
-        session.update(
+        session.queueUpdate(
                 "DELETE FROM outbox WHERE lane = ? AND EXISTS (" + FAILED + " AND p.appended < ?)",
                 lane,
                 before.toEpochMilli());
@@ -67,6 +67,6 @@ public record ProposalOutbox(SqlSession session) {
 
     /** Removes a proposal that no longer needs to be resent. */
     public void remove(ChangeId change) {
-        session.update("DELETE FROM outbox WHERE change_id = ?", change.hex());
+        session.queueUpdate("DELETE FROM outbox WHERE change_id = ?", change.hex());
     }
 }

@@ -50,7 +50,7 @@ public record ProposalTable(SqlSession session) {
     }
 
     public Optional<StoredProposal.Summary> summary(ChangeId change) {
-        return session.one(SUMMARY + "WHERE change_id = ?", ProposalTable::summary, change.hex());
+        return session.oneRepeated(SUMMARY + "WHERE change_id = ?", ProposalTable::summary, change.hex());
     }
 
     /** Returns the time at which Kafka first appended a proposal, regardless of later retransmissions. */
@@ -166,7 +166,7 @@ public record ProposalTable(SqlSession session) {
             Optional<Bytes> ciphertext) {
         Header header = proposal.header();
         long ord = nextOrd();
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO proposals (ord, change_id, card, section, author, state, content, appended, made_here)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 ord,
@@ -178,7 +178,7 @@ public record ProposalTable(SqlSession session) {
                 content.wire(),
                 appended.map(Instant::toEpochMilli).orElse(0L),
                 appended.isEmpty() ? 1 : 0);
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO signed_proposals (ord, header, signature, ciphertext) VALUES (?, ?, ?, ?)",
                 ord,
                 JsonColumnCodec.bytes(header.tree()),
@@ -198,12 +198,12 @@ public record ProposalTable(SqlSession session) {
      */
     public void markLogged(Proposal proposal, Instant appended) {
         String change = proposal.id().hex();
-        session.update(
+        session.queueUpdate(
                 "UPDATE proposals SET " + KEEP_FIRST_APPEND + ", appended = ? WHERE change_id = ?"
                         + " AND (state IN ('pending', 'endorsed') OR appended = 0)",
                 appended.toEpochMilli(),
                 change);
-        session.update(
+        session.queueUpdate(
                 "UPDATE proposals SET state = 'pending', appended = ? WHERE change_id = ? AND state = 'submitted'",
                 appended.toEpochMilli(),
                 change);
@@ -221,13 +221,13 @@ public record ProposalTable(SqlSession session) {
     /** Stores a committed change whose content another organization has sent at the given time. */
     public void addRecovered(Proposal proposal, Bytes ciphertext, Instant sent) {
         add(proposal, ProposalState.COMMITTED, ContentState.WAITING, Optional.of(sent), Optional.of(ciphertext));
-        session.update(
+        session.queueUpdate(
                 "UPDATE proposals SET recovered = 1 WHERE change_id = ?",
                 proposal.id().hex());
     }
 
     public void markEndorsed(ChangeId change) {
-        session.update(
+        session.queueUpdate(
                 "UPDATE proposals SET state = 'endorsed' WHERE change_id = ? AND state IN ('pending', 'submitted')",
                 change.hex());
     }
@@ -246,7 +246,7 @@ public record ProposalTable(SqlSession session) {
         ProposalState state = outcome instanceof ProposalRejected ? ProposalState.REJECTED : ProposalState.EXPIRED;
         byte[] event = JsonColumnCodec.bytes(EventSerializer.of(outcome));
         if (state(change).isEmpty()) {
-            session.update(
+            session.queueUpdate(
                     "INSERT INTO early_outcomes (change_id, event) VALUES (?, ?) ON CONFLICT DO NOTHING",
                     change.hex(),
                     event);
@@ -275,7 +275,7 @@ public record ProposalTable(SqlSession session) {
      * proposal that will never be committed, if Kafka deleted its event before this organization could read it.
      */
     public void expireWithoutOutcome(ChangeId change) {
-        session.update(
+        session.queueUpdate(
                 "UPDATE proposals SET state = 'expired' WHERE change_id = ? AND state IN ('pending', 'endorsed')",
                 change.hex());
         new TouchVersionTable(session).removePending(change);
@@ -296,11 +296,11 @@ public record ProposalTable(SqlSession session) {
     }
 
     public void committed(ChangeId change) {
-        session.update("UPDATE proposals SET state = 'committed' WHERE change_id = ?", change.hex());
+        session.queueUpdate("UPDATE proposals SET state = 'committed' WHERE change_id = ?", change.hex());
     }
 
     public void setContentState(ChangeId change, ContentState content) {
-        session.update("UPDATE proposals SET content = ? WHERE change_id = ?", content.wire(), change.hex());
+        session.queueUpdate("UPDATE proposals SET content = ? WHERE change_id = ?", content.wire(), change.hex());
     }
 
     /**
@@ -308,7 +308,7 @@ public record ProposalTable(SqlSession session) {
      * to be decrypted.
      */
     public void reopen(ChangeId change, Bytes ciphertext) {
-        session.update(
+        session.queueUpdate(
                 "UPDATE signed_proposals SET ciphertext = ?"
                         + " WHERE ord = (SELECT ord FROM proposals WHERE change_id = ?)",
                 ciphertext.array(),
@@ -317,7 +317,8 @@ public record ProposalTable(SqlSession session) {
     }
 
     public void markReplaced(ChangeId change, ChangeId replacement) {
-        session.update("UPDATE proposals SET replaced_by = ? WHERE change_id = ?", replacement.hex(), change.hex());
+        session.queueUpdate(
+                "UPDATE proposals SET replaced_by = ? WHERE change_id = ?", replacement.hex(), change.hex());
     }
 
     private long nextOrd() {

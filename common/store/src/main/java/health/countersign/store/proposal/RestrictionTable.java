@@ -75,7 +75,8 @@ public record RestrictionTable(SqlSession session) {
 
     /** Returns whether a restriction has ever been proposed for the card since its Consents were last erased. */
     public boolean hasAny(CardId card) {
-        return session.exists("SELECT 1 FROM restrictions WHERE card = ? LIMIT 1", card.value());
+        return session.oneRepeated("SELECT 1 FROM restrictions WHERE card = ? LIMIT 1", row -> true, card.value())
+                .isPresent();
     }
 
     /** Ends all restrictions of a card. */

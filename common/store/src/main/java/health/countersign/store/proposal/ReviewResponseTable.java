@@ -16,20 +16,22 @@ import java.util.Optional;
  */
 public record ReviewResponseTable(SqlSession session) {
 
-    /**
-     * Stores an approval or refusal that was read from Kafka. Only each organization's first response to a change is
-     * stored.
-     *
-     * @param appended when the response was appended to Kafka
-     */
-    public void add(ReviewResponse response, Instant appended) {
-        session.update(
+    /** An approval or refusal, with the time at which Kafka appended it. */
+    public record ReceivedResponse(ReviewResponse response, Instant appended) {}
+
+    /** Stores responses that were read from Kafka. Only each organization's first response to a change is stored. */
+    public void addAll(List<ReceivedResponse> responses) {
+        session.insertAll(
                 "INSERT INTO answers (change_id, organization, event, appended) VALUES (?, ?, ?, ?)"
                         + " ON CONFLICT DO NOTHING",
-                response.change().hex(),
-                response.organization().value(),
-                bytes(response),
-                appended.toEpochMilli());
+                responses.stream()
+                        .map(received -> new Object[] {
+                            received.response().change().hex(),
+                            received.response().organization().value(),
+                            bytes(received.response()),
+                            received.appended().toEpochMilli()
+                        })
+                        .toList());
     }
 
     /**

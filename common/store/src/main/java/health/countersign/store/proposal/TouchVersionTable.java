@@ -119,7 +119,7 @@ public record TouchVersionTable(SqlSession session) {
     void addPending(Proposal proposal, long ord) {
         String card = proposal.header().card().value();
         String change = proposal.id().hex();
-        session.updateEach(
+        session.insertAll(
                 "INSERT INTO pending_touches (card, touch, change_id, base, ord) VALUES (?, ?, ?, ?, ?)"
                         + " ON CONFLICT DO NOTHING",
                 proposal.header().touches().stream()
@@ -134,7 +134,7 @@ public record TouchVersionTable(SqlSession session) {
     }
 
     public void removePending(ChangeId change) {
-        session.update(
+        session.queueUpdate(
                 "DELETE FROM pending_touches WHERE change_id = ? AND card ="
                         + " (SELECT card FROM proposals WHERE change_id = ?)",
                 change.hex(),
@@ -145,13 +145,13 @@ public record TouchVersionTable(SqlSession session) {
     public void commit(Proposal proposal) {
         String card = proposal.header().card().value();
         String change = proposal.id().hex();
-        session.updateEach(
+        session.insertAll(
                 "INSERT INTO current_touches (card, touch, change_id) VALUES (?, ?, ?)"
                         + " ON CONFLICT (card, touch) DO UPDATE SET change_id = excluded.change_id",
                 proposal.header().touches().stream()
                         .map(touch -> new Object[] {card, touch.key().hex(), change})
                         .toList());
-        session.update("DELETE FROM pending_touches WHERE card = ? AND change_id = ?", card, change);
+        session.queueUpdate("DELETE FROM pending_touches WHERE card = ? AND change_id = ?", card, change);
     }
 
     private static Optional<ChangeId> successor(Optional<ChangeId> version, List<Pending> pending) {

@@ -44,7 +44,7 @@ public record UncommittedSignedMessageRepository(SqlSession session) {
         var batch = event instanceof BatchSealed sealed
                 ? sealed.seal().batch()
                 : ((BatchObjected) event).objection().batch();
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO said_of_batches (lane, seq, message, event) VALUES (?, ?, ?, ?) ON CONFLICT (lane)"
                         + " DO UPDATE SET seq = excluded.seq, message = excluded.message, event = excluded.event",
                 batch.lane(),

@@ -24,6 +24,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.ReviewResponseTable.ReceivedResponse;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -49,14 +50,14 @@ class ReviewResponseTableTest {
         Refusal early = refusal("clinic", 1);
         Refusal late = refusal("insurer", 2);
         TestStoreFactory.run(database, session -> {
-            new ReviewResponseTable(session).add(early, Instant.EPOCH);
-            new ReviewResponseTable(session).add(refusal("clinic", 3), Instant.EPOCH);
+            new ReviewResponseTable(session).addAll(List.of(new ReceivedResponse(early, Instant.EPOCH)));
+            new ReviewResponseTable(session).addAll(List.of(new ReceivedResponse(refusal("clinic", 3), Instant.EPOCH)));
         });
 
         TestStoreFactory.run(database, this::add);
         TestStoreFactory.run(database, session -> {
-            new ReviewResponseTable(session).add(late, Instant.EPOCH);
-            new ReviewResponseTable(session).add(refusal("clinic", 4), Instant.EPOCH);
+            new ReviewResponseTable(session).addAll(List.of(new ReceivedResponse(late, Instant.EPOCH)));
+            new ReviewResponseTable(session).addAll(List.of(new ReceivedResponse(refusal("clinic", 4), Instant.EPOCH)));
         });
 
         assertThat(database.<List<ReviewResponse>>read(session -> new ReviewResponseTable(session).of(proposal.id())))
