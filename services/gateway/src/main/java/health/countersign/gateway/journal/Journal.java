@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -449,8 +450,13 @@ public final class Journal {
      * personal data, because these values are never erased.
      */
     public Future<Void> note(String name, String text) {
+        return saveNotes(Map.of(name, text));
+    }
+
+    /** Stores several values like {@link #note(String, String)}, in one transaction. */
+    public Future<Void> saveNotes(Map<String, String> byName) {
         return write(() -> {
-            notes.save(name, text);
+            byName.forEach(notes::save);
             return null;
         });
     }

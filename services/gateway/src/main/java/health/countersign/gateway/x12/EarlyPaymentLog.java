@@ -16,15 +16,15 @@ import java.util.stream.Collectors;
  * journal for each check number and date. It holds only ids and amounts.
  */
 record EarlyPaymentLog(Journal journal) {
-    /** Records payments that belong to one check. */
-    Future<Void> add(List<InsurerPaymentDecision> payments) {
+    /** Returns the notes that record payments of one check. The caller stores them together with its file. */
+    Future<Map<String, String>> notesToAdd(List<InsurerPaymentDecision> payments) {
         if (payments.isEmpty()) {
-            return Future.succeededFuture();
+            return Future.succeededFuture(Map.of());
         }
         String note = note(payments.get(0).traceNumber(), payments.get(0).checkDate());
-        return read(note).compose(amounts -> {
+        return read(note).map(amounts -> {
             payments.forEach(payment -> amounts.put(payment.responseId(), payment.netAmount()));
-            return journal.note(
+            return Map.of(
                     note,
                     amounts.entrySet().stream()
                             .map(each -> each.getKey() + " " + each.getValue().toPlainString())
@@ -37,10 +37,9 @@ record EarlyPaymentLog(Journal journal) {
         return read(note(check));
     }
 
-    /** Forgets the amounts of a check that has arrived, because a payer can reuse its number and date. */
-    Future<Void> clear(CheckTransfer check) {
-        return find(check)
-                .compose(amounts -> amounts.isEmpty() ? Future.succeededFuture() : journal.note(note(check), ""));
+    /** Returns the notes that clear the amounts of an arrived check, because a payer can reuse its number and date. */
+    Future<Map<String, String>> notesToClear(CheckTransfer check) {
+        return find(check).map(amounts -> amounts.isEmpty() ? Map.of() : Map.of(note(check), ""));
     }
 
     private Future<Map<String, BigDecimal>> read(String note) {

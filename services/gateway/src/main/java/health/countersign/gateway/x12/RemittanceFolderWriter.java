@@ -143,7 +143,8 @@ public final class RemittanceFolderWriter {
                         notice.status(intake.settings()).orElse(""),
                         "notice.txt",
                         (notice.isAboutCheck() ? "Check " : "") + notice.number() + " " + notice.reason() + "\n"),
-                List.of(notice.key()));
+                List.of(notice.key()),
+                Map.of());
     }
 
     private Future<Void> writeTransfer(FundsTransfer transfer) {
@@ -174,12 +175,14 @@ public final class RemittanceFolderWriter {
     private Future<Void> writeUnreportedLines(CheckTransfer check, List<String> keys) {
         return outbox.unwritten(check.payments(), RemittanceFolderWriter::withoutCheckKey)
                 .compose(unreported -> earlyPayments.find(check).map(early -> check.remainder(unreported, early)))
-                .compose(rest -> publish(
-                        check.id(),
-                        () -> rest.map(lines -> Map.of("835", intake.remittance(List.of(lines))))
-                                .orElse(Map.of()),
-                        keys))
-                .compose(written -> earlyPayments.clear(check));
+                .compose(rest -> earlyPayments
+                        .notesToClear(check)
+                        .compose(notes -> publish(
+                                check.id(),
+                                () -> rest.map(lines -> Map.of("835", intake.remittance(List.of(lines))))
+                                        .orElse(Map.of()),
+                                keys,
+                                notes)));
     }
 
     /** Writes the claims that an earlier file for a check has lacked. Their total is 0, because no more money moves. */
@@ -193,7 +196,8 @@ public final class RemittanceFolderWriter {
                         () -> rest.isEmpty()
                                 ? Map.of()
                                 : Map.of("835", intake.remittance(List.of(new PaymentTransfer(rest, BigDecimal.ZERO)))),
-                        keys));
+                        keys,
+                        Map.of()));
     }
 
     /** Writes the new payments of a transfer. The files for one check never add up to more than its total. */
@@ -222,21 +226,23 @@ public final class RemittanceFolderWriter {
         List<InsurerPaymentDecision> early = payments.stream()
                 .filter(InsurerPaymentDecision::needsStoredCheck)
                 .toList();
-        // These keys come first, so that a crash cannot leave a reported payment in the file for its check.
         Stream<String> withoutCheck = early.stream().map(RemittanceFolderWriter::withoutCheckKey);
         // Release 0.4.0 reported only the sum of the listed claims, so the later files for its checks do the same.
-        return publish(
+        return earlyPayments
+                .notesToAdd(early)
+                .compose(notes -> publish(
                         ContentIdGenerator.uuid(String.join("", keys)).toString(),
                         () -> Map.of("835", intake.remittance(List.of(part))),
                         Stream.of(withoutCheck, keys.stream(), isFirstFile ? total.stream() : Stream.<String>empty())
                                 .flatMap(each -> each)
-                                .toList())
-                .compose(written -> earlyPayments.add(early));
+                                .toList(),
+                        notes));
     }
 
-    private Future<Void> publish(String name, Supplier<Map<String, String>> files, List<String> keys) {
+    private Future<Void> publish(
+            String name, Supplier<Map<String, String>> files, List<String> keys, Map<String, String> notes) {
         return intake.vertx()
                 .executeBlocking(() -> FileResponses.of(files.get(), Stream.empty()), false)
-                .compose(built -> outbox.write(name, built, keys));
+                .compose(built -> outbox.write(name, built, keys, notes));
     }
 }

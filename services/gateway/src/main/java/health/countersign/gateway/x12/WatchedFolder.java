@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -215,21 +216,60 @@ public final class WatchedFolder {
         return name.substring(0, end) + "." + Digest.of(content).hex().substring(0, 8);
     }
 
-    /** Writes a file to the {@code out} directory. The file is on disk when the future succeeds. */
-    Future<Path> publish(String name, String text) {
-        return blocking(() -> write(name, text));
+    /** Writes a file to the {@code out} directory under a hidden name. It is on disk when the future succeeds. */
+    Future<Path> stage(String name, String text) {
+        return blocking(() -> flushName(writeStaged(name, text)));
+    }
+
+    /** Gives a staged file its name, atomically and durably. */
+    Future<Path> publish(String name) {
+        return blocking(() -> flushName(rename(name)));
+    }
+
+    /** Returns whether a file is still staged. Fails if the directory cannot be read. */
+    Future<Boolean> isStaged(String name) {
+        return blocking(() -> {
+            try (Stream<Path> files = Files.list(out)) {
+                return files.anyMatch(staged(name)::equals);
+            }
+        });
+    }
+
+    Future<Boolean> discardStaged(String name) {
+        return blocking(() -> Files.deleteIfExists(staged(name)));
     }
 
     /** Writes a file atomically, and flushes it to disk before returning. */
     private Path write(String name, String text) throws IOException {
-        Path temporary = out.resolve("." + name + ".tmp");
-        Files.writeString(
-                temporary,
+        writeStaged(name, text);
+        return rename(name);
+    }
+
+    private Path writeStaged(String name, String text) throws IOException {
+        return Files.writeString(
+                staged(name),
                 text,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.SYNC);
-        return Files.move(temporary, out.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Path rename(String name) throws IOException {
+        return Files.move(staged(name), out.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Path staged(String name) {
+        return out.resolve("." + name + ".tmp");
+    }
+
+    private static Path flushName(Path file) {
+        try (FileChannel directory = FileChannel.open(file.getParent())) {
+            directory.force(true);
+        } catch (IOException unsupported) {
+            // Windows and some network shares cannot flush a directory.
+            LOG.atDebug().log("failed to flush the output directory");
+        }
+        return file;
     }
 
     private <T> Future<T> blocking(Callable<T> work) {
