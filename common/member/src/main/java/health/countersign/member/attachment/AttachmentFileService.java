@@ -174,6 +174,26 @@ public final class AttachmentFileService {
                         : fetchAgain(file).map(false));
     }
 
+    /** Works like {@link #has}, but reads the whole file, and treats a corrupt or unreadable file as missing. */
+    Future<Boolean> hasIntact(Digest file) {
+        return has(file).compose(present -> present ? verify(file) : Future.succeededFuture(false));
+    }
+
+    private Future<Boolean> verify(Digest file) {
+        return run(() -> FileIntegrityCheck.requireDigest(store.orElseThrow(), file))
+                .map(true)
+                .recover(failure -> {
+                    if (!(failure instanceof IOException)) {
+                        return Future.failedFuture(failure);
+                    }
+                    LOG.atError()
+                            .addKeyValue("file", file)
+                            .addKeyValue("failure", failure.toString())
+                            .log("an attachment file is corrupt or unreadable; fetching it again");
+                    return fetchAgain(file).map(false);
+                });
+    }
+
     /** Streams the plaintext of a stored file chunk by chunk. Fails before delivering a chunk that has been altered. */
     public Future<Void> read(AttachmentReference attachment, Function<byte[], Future<Void>> consumer) {
         FileCipher cipher = new FileCipher(attachment.key());

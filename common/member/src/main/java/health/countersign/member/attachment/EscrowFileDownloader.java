@@ -97,7 +97,7 @@ final class EscrowFileDownloader {
             return Future.failedFuture("this service has no setting 'store.attachments'");
         }
         return store.read(session -> new EscrowTable(session).holdsFileFor(download.author(), file))
-                .compose(known -> known ? files.has(file) : Future.succeededFuture(false))
+                .compose(known -> known ? files.hasIntact(file) : Future.succeededFuture(false))
                 .compose(stored -> stored
                         ? Future.<Void>succeededFuture()
                         : peers.download(download.author(), file, AttachmentReference.MAX_BYTES))

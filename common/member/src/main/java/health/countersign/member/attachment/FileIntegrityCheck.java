@@ -1,5 +1,6 @@
 package health.countersign.member.attachment;
 
+import health.countersign.domain.Digest;
 import health.countersign.store.content.AttachmentReference;
 import health.countersign.store.entry.AttachmentTable.State;
 import java.io.IOException;
@@ -40,6 +41,19 @@ final class FileIntegrityCheck {
             return matchesEntry && surplusBytes == 0 ? State.HELD : State.UNREADABLE;
         } catch (NoSuchFileException missing) {
             return State.WANTED;
+        }
+    }
+
+    /**
+     * Verifies a file without its key.
+     *
+     * @throws DamagedFileException if the file's name is not the digest of its bytes
+     */
+    static void requireDigest(FileStore store, Digest name) throws IOException {
+        try (InputStream file = store.read(name)) {
+            if (!Sha256Accumulator.of(file).equals(name)) {
+                throw new DamagedFileException();
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.store.entry.AttachmentTable;
+import health.countersign.store.entry.EscrowTable;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,8 @@ import java.util.Optional;
 
 /**
  * Checks after each start, and then daily, that every attachment file still exists. A file that has disappeared is
- * thereby fetched again, or reported as lost, before a client needs it. Runs on the organization's event loop.
+ * thereby fetched again, or reported as lost, before a client needs it. The hashes of escrow copies are verified too,
+ * because no client and no backup reads them. Runs on the organization's event loop.
  */
 public final class FileStoreScanner {
     private static final int PAGE_SIZE = 500;
@@ -35,13 +37,19 @@ public final class FileStoreScanner {
         tasks.every(Duration.ofSeconds(5), "check the attachment storage for missing files", this::scanPage);
     }
 
-    private Future<?> scanPage() {
+    Future<?> scanPage() {
         if (clock.instant().isBefore(nextScan)) {
             return Future.succeededFuture();
         }
         Optional<Digest> after = last;
         return store.readCommitted(session -> new AttachmentTable(session).storedFiles(after, PAGE_SIZE))
-                .compose(page -> SequentialFutures.map(page, files::has).onSuccess(found -> advance(page)));
+                .compose(page -> check(page).onSuccess(found -> advance(page)));
+    }
+
+    private Future<?> check(List<Digest> page) {
+        return store.readCommitted(session -> new EscrowTable(session).filesAmong(page))
+                .compose(escrowed -> SequentialFutures.map(
+                        page, file -> escrowed.contains(file) ? files.hasIntact(file) : files.has(file)));
     }
 
     private void advance(List<Digest> page) {

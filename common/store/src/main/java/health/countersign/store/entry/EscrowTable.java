@@ -12,6 +12,7 @@ import health.countersign.store.engine.SqlSession;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Stores escrow copies: the ciphertext and the attachment files of changes that this organization cannot decrypt. Their
@@ -123,7 +124,15 @@ public record EscrowTable(SqlSession session) {
                 author.value());
     }
 
-    /** Queues a new download of a file that has disappeared from the storage. */
+    /** Returns those of the given files that are escrow copies. */
+    public Set<Digest> filesAmong(List<Digest> files) {
+        return Set.copyOf(session.listIn(
+                "SELECT file FROM escrow_files WHERE file IN (%s)",
+                row -> new Digest(row.getString(1)),
+                files.stream().map(Digest::hex).toList()));
+    }
+
+    /** Queues a new download of a file that is corrupt or has disappeared from the storage. */
     public void downloadAgain(Digest file) {
         session.update(
                 "INSERT INTO escrow_downloads (ord, tries, next_try) SELECT ord, 0, 1 FROM escrow_files"
