@@ -20,6 +20,7 @@ public final class MissingDataMonitor {
     private final StoreExecutor store;
     private final InstantSource clock;
     private volatile long overdue;
+    private volatile boolean counted;
 
     public MissingDataMonitor(StoreExecutor store, InstantSource clock) {
         this.store = store;
@@ -39,15 +40,23 @@ public final class MissingDataMonitor {
         return overdue;
     }
 
-    /** Returns a future that fails if any data is overdue. */
+    /** Returns a future that fails if any data is overdue, including data that was overdue before this start. */
     public Future<Void> check() {
-        return overdue == 0 ? Future.succeededFuture() : Future.failedFuture(MESSAGE);
+        Future<?> known = counted ? Future.succeededFuture() : count(clock.instant());
+        return known.compose(v -> overdue == 0 ? Future.succeededFuture() : Future.failedFuture(MESSAGE));
     }
 
     private Future<?> poll() {
         Instant now = clock.instant();
+        return count(now)
+                .compose(total -> total.changes() == 0
+                        ? Future.succeededFuture()
+                        : store.updateDeferred(session -> new MissingDataRepository(session, now).noticeChanges()));
+    }
+
+    private Future<MissingDataRepository.Counts> count(Instant now) {
         return store.readCommitted(session -> new MissingDataRepository(session, now).total())
-                .compose(total -> {
+                .map(total -> {
                     if (total.overdue() > overdue) {
                         LOG.atError()
                                 .addKeyValue("changes", total.changes())
@@ -55,9 +64,8 @@ public final class MissingDataMonitor {
                                 .log(MESSAGE);
                     }
                     overdue = total.overdue();
-                    return total.changes() == 0
-                            ? Future.succeededFuture()
-                            : store.updateDeferred(session -> new MissingDataRepository(session, now).noticeChanges());
+                    counted = true;
+                    return total;
                 });
     }
 }
