@@ -122,11 +122,7 @@ public record ImportGapRecorder(PlannedBundle bundle, Map<Integer, ObjectNode> r
                     .filter(found -> access.allows(resource.path("resourceType").asText(), found.card()))
                     .ifPresent(found -> located.put(found, new ProposedEntry(found.card(), resource, false)));
         }
-        // Guardians see the title of a gap, so an entry that repeats a restricted fact gets none.
-        Set<LocatedGap> restricted = new LabelInheritance(
-                        session, bundle.sender().caller(), new AttachmentTexts())
-                .find(located)
-                .keySet();
+        Set<LocatedGap> restricted = findRestricted(session, located);
         located.keySet()
                 .forEach(found -> opened.computeIfAbsent(found.card(), key -> new ArrayList<>())
                         .add(
@@ -135,6 +131,18 @@ public record ImportGapRecorder(PlannedBundle bundle, Map<Integer, ObjectNode> r
                                                 found.gap().id(), found.gap().origin(), "", "", true)
                                         : found.gap()));
         return opened;
+    }
+
+    /** Guardians see the title of a gap, so an entry that may repeat a restricted fact gets none. */
+    private Set<LocatedGap> findRestricted(SqlSession session, Map<LocatedGap, ProposedEntry> located) {
+        LabelInheritance inheritance =
+                new LabelInheritance(session, bundle.sender().caller(), new AttachmentTexts());
+        boolean unknown = located.keySet().stream()
+                .map(LocatedGap::card)
+                .distinct()
+                .map(new LinkedCardFinder(session)::of)
+                .anyMatch(inheritance::awaitsRecovery);
+        return unknown ? located.keySet() : inheritance.find(located).keySet();
     }
 
     private Stream<Integer> writes() {

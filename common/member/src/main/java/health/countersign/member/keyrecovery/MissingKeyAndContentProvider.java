@@ -10,6 +10,8 @@ import health.countersign.domain.Event;
 import health.countersign.domain.Event.ContentGiven;
 import health.countersign.domain.Event.KeysGiven;
 import health.countersign.domain.Event.RestrictedKeyGiven;
+import health.countersign.domain.Header;
+import health.countersign.domain.KeyId;
 import health.countersign.domain.KeyRequest;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
@@ -38,6 +40,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Provides keys and contents to readers that are missing them.
@@ -94,8 +98,35 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
                 && isAuthentic(request);
     }
 
-    private boolean wasParty(OrganizationId reader, Proposal change) {
-        return self.epoch().isParty(change.header().parties(), reader);
+    private boolean wasParty(OrganizationId reader, Header change) {
+        return self.epoch().isParty(change.parties(), reader) && hadSectionKey(reader, change);
+    }
+
+    /**
+     * Applies the roles from the time of the change. No key is rotated when a party without read access leaves, so a
+     * role that it gains later would otherwise give it a key that is still in use.
+     */
+    private boolean hadSectionKey(OrganizationId reader, Header change) {
+        return self.epoch()
+                .at(change.consortium())
+                .filter(then ->
+                        then.readers(change.section(), then.addressees(change)).contains(reader))
+                .isPresent();
+    }
+
+    /**
+     * Selects the key changes whose keys the requester received, and which were in use while it was a party. It may
+     * have received a key as a reader by consent, before it became a party.
+     */
+    private Predicate<Proposal> heldAsParty(KeyRequest request) {
+        Set<KeyId> used = new CommittedChangeTable(session)
+                .ofCard(request.card()).stream()
+                        .map(change -> change.evidence().header())
+                        .filter(header -> header.section() == request.section() && wasParty(request.reader(), header))
+                        .map(header -> header.content().key())
+                        .collect(Collectors.toSet());
+        return keyChange -> hadSectionKey(request.reader(), keyChange.header())
+                && used.contains(keyChange.header().content().key());
     }
 
     private boolean isEntitled(KeyRequest request, List<OrganizationId> readers) {
@@ -136,8 +167,10 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
         Organization reader = epoch.document().organization(request.reader()).orElseThrow();
         PeerHistoryAccessPolicy historyAccess = new PeerHistoryAccessPolicy(self, session, request.card());
         List<List<Event>> keys = historyAccess.keyChanges(request.section()).stream()
-                .filter(keyChange ->
-                        current ? historyAccess.grantsAccess(keyChange, reader.id()) : wasParty(reader.id(), keyChange))
+                .filter(
+                        current
+                                ? keyChange -> historyAccess.grantsAccess(keyChange, reader.id())
+                                : heldAsParty(request))
                 .flatMap(keyChange -> keyRecord(keyChange, wrapper, reader).stream())
                 .toList();
         return keys.isEmpty() ? Optional.empty() : Optional.of(new RecoveryPayload(keys, contents(request)));
@@ -224,7 +257,8 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
                 .map(committed -> committed.evidence().proposal())
                 .filter(committed -> current
                         ? new RestrictedEntryAccess(self, session).mayRead(committed, reader, now)
-                        : wasParty(reader, committed) && !committed.header().isWithheldFrom(reader))
+                        : wasParty(reader, committed.header())
+                                && !committed.header().isWithheldFrom(reader))
                 .flatMap(committed -> new RestrictedChangeTable(session).key(change));
     }
 

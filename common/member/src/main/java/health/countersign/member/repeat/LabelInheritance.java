@@ -7,6 +7,8 @@ import health.countersign.domain.Confidentiality;
 import health.countersign.fhir.reading.FhirJson;
 import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirDocument;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.SecurityLabels;
@@ -16,6 +18,8 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.MissingContentTable;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,6 +60,7 @@ public record LabelInheritance(SqlSession session, Caller caller, AttachmentText
      * Returns the level of each entry that must be restricted more strictly than it is labeled.
      *
      * @param <K> the caller's key of an entry
+     * @throws ProblemException with status 503 if an entry has no label, and its patient {@link #awaitsRecovery}
      */
     public <K> Map<K, Confidentiality> find(Map<K, ProposedEntry> entries) {
         Map<K, Confidentiality> raised = new HashMap<>();
@@ -71,6 +76,7 @@ public record LabelInheritance(SqlSession session, Caller caller, AttachmentText
                 patients.computeIfAbsent(cards, unknown -> new HashMap<>()).put(key, entry);
             }
         });
+        patients.forEach((cards, own) -> requireComparable(cards, own.values()));
         Map<Set<CardId>, List<ProposedEntry>> restricted = new HashMap<>();
         patients.forEach((cards, own) -> restricted.put(cards, restrictedEntries(cards, own.values())));
         restricted.values().removeIf(List::isEmpty);
@@ -84,6 +90,26 @@ public record LabelInheritance(SqlSession session, Caller caller, AttachmentText
             raised.putAll(findForPatient(patients.get(cards), facts, reader));
         });
         return raised;
+    }
+
+    /**
+     * Returns whether this organization has yet to recover restricted entries that it wrote on a patient's cards, for
+     * example after a restore. Until then, it cannot tell which entries repeat them.
+     */
+    public boolean awaitsRecovery(Set<CardId> cards) {
+        return cards.stream()
+                .flatMap(card -> new MissingContentTable(session).awaitedRestricted(card).stream())
+                .flatMap(change -> new CommittedChangeTable(session).find(change).stream())
+                .anyMatch(change -> change.evidence().header().author().equals(caller.organization()));
+    }
+
+    private void requireComparable(Set<CardId> cards, Collection<ProposedEntry> proposed) {
+        if (awaitsRecovery(cards)
+                && proposed.stream()
+                        .anyMatch(entry -> SecurityLabels.of(entry.resource()).isEmpty())) {
+            throw Problems.unavailable("This service is still recovering entries of this patient. Try again later."
+                    + " If this persists, the operator must run 'countersign missing-data'.");
+        }
     }
 
     /** Returns the stored entries that are restricted, and the proposed ones that are labeled. */

@@ -6,10 +6,12 @@ import static health.countersign.member.restriction.RestrictionFixtures.exclusio
 import static health.countersign.member.restriction.RestrictionFixtures.labeled;
 import static health.countersign.member.restriction.RestrictionFixtures.naming;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Organization;
@@ -17,12 +19,18 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.card.PeerAttachmentAccessPolicy;
+import health.countersign.member.repeat.AttachmentTexts;
+import health.countersign.member.repeat.LabelInheritance;
+import health.countersign.member.repeat.ProposedEntry;
 import health.countersign.member.submit.Submission;
+import health.countersign.platform.auth.Caller;
+import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.ChangeContentEraser;
 import health.countersign.store.content.AttachmentReference;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EscrowTable;
+import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.FileDeletionCandidateTable;
 import health.countersign.store.entry.MissingDataRepository;
 import health.countersign.store.entry.MissingDataRepository.Counts;
@@ -31,7 +39,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +106,81 @@ class EscrowTest extends RestrictionTestBase {
         assertThat(missing(A, NOW).changes()).isZero();
         assertThat(fetchers(B)).contains(A);
         assertThat(canDecrypt(A, later)).isFalse();
+    }
+
+    @Test
+    void formerPartyGetsNoKeyThroughARoleThatItGainsLater() throws Exception {
+        openCard(A, B, INSURER);
+        ProposalSubmitted earlier = commit(update(A, observation("earlier", "final")));
+        commit(handover(A, false, A, B));
+        ProposalSubmitted later = commit(update(A, observation("later", "final")));
+        Organization medical =
+                member(A).self().document().organization(new OrganizationId(A)).orElseThrow();
+        consortium.amend(members -> members.map(each -> each.id().value().equals(INSURER)
+                ? new Organization(
+                        each.id(),
+                        each.name(),
+                        Stream.concat(each.roles().stream(), medical.roles().stream())
+                                .collect(Collectors.toSet()),
+                        each.keys())
+                : each));
+
+        consortium.loseDatabase(INSURER, ledger);
+        exchangeKeys();
+
+        assertThat(canDecrypt(INSURER, later)).isFalse();
+        assertThat(canDecrypt(INSURER, earlier)).isFalse();
+    }
+
+    @Test
+    void formerPartyRecoversAKeyThatItFirstGotByConsent() throws Exception {
+        openCard(A, B);
+        commit(update(A, InMemoryConsortium.consent("active", CLINIC)));
+        commit(update(A, observation("shared", "final")));
+        commit(handover(A, true, A, B, CLINIC));
+        exchangeKeys();
+        ledger.add(write(CLINIC, NOTE));
+        commit(update(A, InMemoryConsortium.consent("inactive", CLINIC)));
+        commit(handover(A, true, A, B));
+        ProposalSubmitted later = commit(update(A, observation("later", "final")));
+
+        consortium.loseDatabase(CLINIC, ledger);
+        exchangeKeys();
+
+        assertThat(member(CLINIC).names(card)).contains(NOTE.name());
+        assertThat(canDecrypt(CLINIC, later)).isFalse();
+    }
+
+    @Test
+    void reimportWithoutTheLabelWaitsForTheRecoveryAndThenInheritsIt() throws Exception {
+        openCard(A, B);
+        commit(update(A, NOTE));
+        consortium.loseDatabase(A, ledger);
+
+        assertThatThrownBy(() -> inheritedLabels(card, observation("note", "final")))
+                .hasMessageContaining("still recovering");
+        assertThat(inheritedLabels(card, NOTE)).isEmpty();
+        exchangeKeys();
+
+        assertThat(inheritedLabels(card, observation("note", "final"))).containsExactly(Confidentiality.RESTRICTED);
+    }
+
+    @Test
+    void linkedCardWaitsUntilTheLossOfARestrictedEntryIsAcknowledged() throws Exception {
+        openCard(A, B);
+        CardId linked = card;
+        card = CardId.random();
+        commit(InMemoryConsortium.opening(card, parties(A, B), patientLinkedTo(linked)));
+        commit(InMemoryConsortium.change(linked, patientLinkedTo(card)));
+        commit(update(A, NOTE));
+        member(B).run(session -> session.update("DELETE FROM escrow_changes"));
+        consortium.loseDatabase(A, ledger);
+        exchangeKeys();
+        Content.Entry repeat = observation("repeat", "final");
+
+        assertThatThrownBy(() -> inheritedLabels(linked, repeat)).hasMessageContaining("still recovering");
+        member(A).run(session -> new MissingDataRepository(session, NOW).acknowledge(card));
+        assertThat(inheritedLabels(linked, repeat)).isEmpty();
     }
 
     @Test
@@ -237,6 +323,22 @@ class EscrowTest extends RestrictionTestBase {
             assertThat(attachments.isLost(FILE)).isFalse();
         });
         assertThat(missing(B, NOW)).isEqualTo(new Counts(0, 0, 0, 0, 0));
+    }
+
+    private static Content.Entry patientLinkedTo(CardId other) {
+        return InMemoryConsortium.entry(
+                "Patient", "p1", """
+                "birthDate":"1980-01-01","link":[{"type":"seealso","other":{"reference":"Patient/%s"}}]
+                """.formatted(FhirIdAndSearchIndex.globalId(other, "Patient", "p1")));
+    }
+
+    private List<Confidentiality> inheritedLabels(CardId target, Content.Entry entry) {
+        Caller staff = new Caller(new OrganizationId(A), Set.of("cards:write"), "staff", NOW);
+        ProposedEntry proposed = new ProposedEntry(target, FhirJsonCodec.read(entry.body()), false);
+        return member(A)
+                .read(session -> List.copyOf(new LabelInheritance(session, staff, new AttachmentTexts())
+                        .find(Map.of(0, proposed))
+                        .values()));
     }
 
     private void openCard(String... parties) {

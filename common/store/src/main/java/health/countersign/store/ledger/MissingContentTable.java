@@ -86,6 +86,16 @@ public record MissingContentTable(SqlSession session) {
         return session.exists(AWAITED + " AND m.section = ? LIMIT 1", card.value(), section.wire());
     }
 
+    /** Returns the missing restricted medical changes of a card whose loss no operator has acknowledged. */
+    public List<ChangeId> awaitedRestricted(CardId card) {
+        return session.list(
+                "SELECT m.change_id FROM missing_contents m WHERE m.card = ? AND m.acknowledged = 0"
+                        + " AND EXISTS (SELECT 1 FROM restricted_entries r WHERE r.card = m.card"
+                        + " AND r.change_id = m.change_id AND r.section = 'medical')",
+                row -> new ChangeId(row.getString(1)),
+                card.value());
+    }
+
     /** Returns whether the content of the change is missing. */
     public boolean contains(ChangeId change) {
         return session.exists("SELECT 1 FROM missing_contents WHERE change_id = ?", change.hex());
