@@ -4,6 +4,7 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.store.backup.RestoreConflictException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -34,10 +35,16 @@ public record BackupRestorer(BackupArchive archive, Path folder, RestoreOptions 
                 restores.push(begin(part));
                 archive.read(part, restores.peek()::read);
             }
+            List<Path> tokens = OrganizationFolder.read(folder).vaultTokenFiles();
             // The database is the most likely part to fail, so it is published first.
             for (PartRestore restore : restores) {
                 restore.publish(report);
             }
+            tokens.stream()
+                    .filter(file -> !Files.exists(file))
+                    .forEach(file -> report.accept(
+                            "the key service's token is not in the backup; before the first start, write a token to "
+                                    + file));
         }
     }
 

@@ -106,6 +106,16 @@ public final class OrganizationFolder {
         return List.copyOf(settingsFiles.values());
     }
 
+    /** Returns the files with a token for the key service. With one, anyone who can open a backup could sign. */
+    List<Path> vaultTokenFiles() {
+        return settings().stream()
+                .map(tree -> tree.at("/vault/token-file"))
+                .filter(JsonNode::isTextual)
+                .map(name -> directory.resolve(name.textValue()).normalize())
+                .distinct()
+                .toList();
+    }
+
     /** Returns the organization that the settings name, or an empty string. */
     String organization() {
         return settings().stream()

@@ -108,9 +108,8 @@ final class SettingsFileFinder {
             skipFile(auditLog.resolveSibling("position-of-streams"));
             skipFile(auditLog.resolveSibling("webhook-subscriptions"));
         }
+        IOConsumer.forEach(folder.vaultTokenFiles(), this::skipFile);
         for (JsonNode tree : folder.settings()) {
-            // With the key service's token, anyone who can open the backup could sign.
-            IOConsumer.forEach(path(tree.at("/vault/token-file")).stream(), this::skipFile);
             IOConsumer.forEach(
                     Stream.of("/streams/directory", "/x12/folder").flatMap(key -> path(tree.at(key)).stream()),
                     this::skipDirectory);

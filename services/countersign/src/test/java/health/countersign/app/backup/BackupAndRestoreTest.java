@@ -394,6 +394,22 @@ class BackupAndRestoreTest {
     }
 
     @Test
+    void restoreAsksForTheVaultTokenThatTheBackupOmits() throws IOException {
+        BackupFolderFixture source = new BackupFolderFixture(directory.resolve("source"));
+        source.write("medical.yaml", "{organization: clinic, vault: {token-file: vault.token}}");
+        source.write("vault.token", "secret");
+        Path out = directory.resolve("out");
+        run("backup %s --only settings --recipient @recipient --out %s".formatted(source.folder(), out))
+                .ok();
+
+        restore(onlyFile(out), "").is(ExitCode.OK, "write a token to " + target().resolve("vault.token"));
+
+        assertThat(restored().files()).containsExactly("medical.yaml");
+        restored().write("vault.token", "new");
+        assertThat(restore(onlyFile(out), "").ok().text()).doesNotContain("write a token");
+    }
+
+    @Test
     void rejectsBackupsOfNewerReleases() throws Exception {
         List<String> parts = List.of("settings", "service");
         String time = Instant.EPOCH.toString();
