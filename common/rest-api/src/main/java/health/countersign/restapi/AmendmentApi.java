@@ -200,17 +200,27 @@ record AmendmentApi(
      */
     private void status(RoutingContext context) {
         BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
-        boolean security = RequestParameterParser.matching(context, "security", "true or false", "true|false")
-                .map(Boolean::parseBoolean)
-                .orElse(false);
+        boolean security = isRequested(context, "security");
+        boolean outages = isRequested(context, "outages");
         amendments
                 .ensureSubscribed()
                 .timeout(3, TimeUnit.SECONDS)
                 .otherwise(false)
                 .compose(usable -> store.read(session -> status(session).put("amendable", usable)))
                 .compose(body -> security ? addSecurityChecks(body) : Future.succeededFuture(body))
+                .compose(body -> outages ? addOutages(body) : Future.succeededFuture(body))
                 .compose(body -> ReadApi.json(body).send(context))
                 .onFailure(context::fail);
+    }
+
+    private static boolean isRequested(RoutingContext context, String parameter) {
+        return RequestParameterParser.matching(context, parameter, "true or false", "true|false")
+                .map(Boolean::parseBoolean)
+                .orElse(false);
+    }
+
+    private Future<ObjectNode> addOutages(ObjectNode body) {
+        return installation.outages().get().map(outages -> body.<ObjectNode>set("outages", JSON.valueToTree(outages)));
     }
 
     private Future<ObjectNode> addSecurityChecks(ObjectNode body) {

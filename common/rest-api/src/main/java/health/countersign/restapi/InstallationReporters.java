@@ -6,4 +6,6 @@ import java.util.function.Supplier;
 
 /** The sources of the parts of the status response that describe this service's own installation. */
 public record InstallationReporters(
-        CertificateExpiryReporter certificates, Supplier<Future<List<SecurityCheck>>> security) {}
+        CertificateExpiryReporter certificates,
+        Supplier<Future<List<SecurityCheck>>> security,
+        Supplier<Future<List<String>>> outages) {}

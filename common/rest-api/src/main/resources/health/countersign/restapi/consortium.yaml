@@ -233,6 +233,10 @@ ConsortiumStatus:
           changes: {type: integer, description: The number of changes in the group.}
           since: {type: integer, description: The time at which the oldest change in the group was proposed.}
     missing: {$ref: "#/components/schemas/MissingCounts"}
+    outages:
+      description: With `outages=true`, one sentence for each unavailable dependency, such as the key service.
+      type: array
+      items: {type: string}
     certificates:
       description: The certificates that are configured in this service's settings.
       type: array

@@ -2557,6 +2557,10 @@ paths:
           in: query
           description: Whether to add the security checks of this service's installation.
           schema: {type: boolean, default: false}
+        - name: outages
+          in: query
+          description: Whether to run the readiness checks, which takes up to two seconds, and to add the outages.
+          schema: {type: boolean, default: false}
       responses:
         "200":
           description: The status of the consortium.

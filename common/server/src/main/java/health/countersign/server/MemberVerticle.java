@@ -232,7 +232,8 @@ public final class MemberVerticle extends VerticleBase {
                 settings.auth().privacy(),
                 new InstallationReporters(
                         new CertificateExpiryReporter(settings.http(), settings.kafka()),
-                        new SecurityReporter(settings, ledger::software, () -> keys.custody(self))::report),
+                        new SecurityReporter(settings, ledger::software, () -> keys.custody(self))::report,
+                        platform.health()::outages),
                 settings.store().effectiveAttachments(),
                 settings.auth().gateway(),
                 platform.health()::outages);

@@ -61,6 +61,13 @@ class AmendmentApiIT {
     }
 
     @Test
+    void reportsOutagesOnlyOnRequest() throws Exception {
+        assertThat(get("/v1/consortium/status?outages=true").getJsonArray("outages"))
+                .isNotNull();
+        assertThat(get("/v1/consortium/status").containsKey("outages")).isFalse();
+    }
+
+    @Test
     void mergesSignaturesAndListsAmendmentAsPending() throws Exception {
         Amendment first = new AmendmentBuilder(history.latest()).build();
 

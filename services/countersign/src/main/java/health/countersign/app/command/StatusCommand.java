@@ -26,8 +26,9 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:Nothing needs attention.",
-            "1:An organization is unresponsive, data is missing, a certificate expires within 30 days, or the"
-                    + " service rejected the request. With --security, a check is unsafe or unknown.",
+            "1:An organization is unresponsive, data is missing, the service reports an outage, a certificate expires"
+                    + " within 30 days, or the service rejected the request. With --security, a check is unsafe or"
+                    + " unknown.",
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
@@ -56,7 +57,7 @@ public final class StatusCommand extends ServiceCommand {
     }
 
     private int showActivity(Console console) {
-        Response status = new ConsortiumApiClient(caller).status();
+        Response status = new ConsortiumApiClient(caller).statusWithOutages();
         ConsortiumStatusFormatter formatter = new ConsortiumStatusFormatter(status.json());
         if (json) {
             console.line(PrettyJson.of(status.body().getBytes()));
@@ -72,6 +73,10 @@ public final class StatusCommand extends ServiceCommand {
                 console.line("Missing data");
                 console.line(missing);
             });
+            if (!formatter.outages().isEmpty()) {
+                console.line("Outages");
+                formatter.outages().forEach(console::line);
+            }
         }
         return formatter.needsAttention() ? ExitCode.NO : ExitCode.OK;
     }

@@ -392,6 +392,18 @@ class AmendingTest {
     }
 
     @Test
+    void statusShowsAnUnavailableKeyService() {
+        String command = "status --dir @data --as clinic --url http://127.0.0.1:" + service.port();
+        String status = """
+                {"pending": [], "members": [], "waiting": [], "certificates": [], "outages": [%s]}""";
+        service.overrides.put("/v1/consortium/status", status.formatted(""));
+        assertThat(run(command).ok().text()).doesNotContain("Outages");
+
+        service.overrides.put("/v1/consortium/status", status.formatted("\"The key service is unavailable.\""));
+        run(command).is(ExitCode.NO, "Outages", "The key service is unavailable.");
+    }
+
+    @Test
     void destroysOnlyReplacedKeysThatAreNoLongerNeeded() throws IOException {
         String destroy = "keys destroy-replaced --dir @data --as clinic --url http://127.0.0.1:" + service.port();
         KeyDirectory directory = new KeyDirectory(root.resolve("data/organizations/clinic/keys"), Ed25519.preferred());

@@ -120,6 +120,11 @@ public final class ConsortiumApiClient {
         return caller.call(api -> api.get(STATUS));
     }
 
+    /** Requests the status with the service's outages. An earlier release ignores the parameter. */
+    public Response statusWithOutages() {
+        return caller.call(api -> api.get(STATUS + "?outages=true"));
+    }
+
     /** Requests the status with its security checks. Returns an empty object if the service predates the route. */
     public JsonObject statusWithSecurity() {
         Response response = caller.send(api -> api.get(STATUS + "?security=true"));

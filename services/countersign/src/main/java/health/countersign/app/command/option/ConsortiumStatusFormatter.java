@@ -115,6 +115,13 @@ public record ConsortiumStatusFormatter(JsonObject status) {
         return lines.isEmpty() ? List.of("  none") : lines;
     }
 
+    /** Returns a line for each unavailable dependency of the service. An earlier release reports none. */
+    public List<String> outages() {
+        return status.getJsonArray("outages", new JsonArray()).stream()
+                .map(outage -> "  " + outage)
+                .toList();
+    }
+
     /** Returns a line about the data that the service lacks, or empty if it reports none. */
     public Optional<String> missingData() {
         return Optional.ofNullable(status.getJsonObject("missing"))
@@ -138,11 +145,12 @@ public record ConsortiumStatusFormatter(JsonObject status) {
     }
 
     /**
-     * Returns whether the status needs attention: data is overdue, a member is unresponsive, or a certificate expires
-     * within 30 days.
+     * Returns whether the status needs attention: data is overdue, a dependency is unavailable, a member is
+     * unresponsive, or a certificate expires within 30 days.
      */
     public boolean needsAttention() {
         return status.getJsonObject("missing", new JsonObject()).getLong("overdue", 0L) > 0
+                || !outages().isEmpty()
                 || list("members").stream().anyMatch(member -> member.containsKey("silentSince"))
                 || list("certificates").stream()
                         .anyMatch(each -> each.getLong("ends") - now() < EXPIRY_WARNING.toMillis());
