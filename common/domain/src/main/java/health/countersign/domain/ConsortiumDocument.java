@@ -81,7 +81,7 @@ public record ConsortiumDocument(
     public List<OrganizationId> readers(Section section, Parties parties) {
         return organizations.stream()
                 .map(Organization::id)
-                .filter(id -> parties.include(id) && reads(id, section))
+                .filter(id -> parties.isListedOrHasNoList(id) && reads(id, section))
                 .toList();
     }
 
@@ -126,7 +126,7 @@ public record ConsortiumDocument(
 
     private static Map<OrganizationId, Set<Role>> roles(List<Organization> organizations, Parties parties) {
         return organizations.stream()
-                .filter(organization -> parties.include(organization.id()))
+                .filter(organization -> parties.isListedOrHasNoList(organization.id()))
                 .collect(Collectors.toMap(Organization::id, Organization::roles));
     }
 

@@ -147,7 +147,7 @@ public final class Epoch {
 
     /** Returns the {@code Parties} value that shares a new card with all current members. */
     public Parties allMemberParties() {
-        return members().stream().allMatch(founders::include) ? Parties.ALL : Parties.of(members());
+        return members().stream().allMatch(founders::isListedOrHasNoList) ? Parties.ALL : Parties.of(members());
     }
 
     /**
@@ -163,12 +163,14 @@ public final class Epoch {
      * organization is no longer a member of the consortium.
      */
     public boolean isParty(Parties parties, OrganizationId organization) {
-        return explicitParties(parties).include(organization);
+        return explicitParties(parties).isListedOrHasNoList(organization);
     }
 
     /** Returns those of the given parties that are current members, in ascending order. */
     public List<OrganizationId> members(Parties parties) {
-        return members().stream().filter(explicitParties(parties)::include).toList();
+        return members().stream()
+                .filter(explicitParties(parties)::isListedOrHasNoList)
+                .toList();
     }
 
     /**

@@ -24,13 +24,12 @@ public record Parties(Optional<List<OrganizationId>> listed) {
     }
 
     /**
-     * Returns whether the given founding member of the consortium is a party of the card. For a member that may have
-     * joined later, use {@link Epoch#isParty} instead.
+     * Returns whether the organization is in the list of parties, or the card has no such list.
      *
-     * <p>If a card has no list of parties, this method returns true for every organization. That is wrong for a later
-     * member, because only the founding members share such a card.
+     * <p>For a founding member, the result is whether that member is a party of the card. For a member that may have
+     * joined later, use {@link Epoch#isParty} instead, because only the founding members share a card without a list.
      */
-    public boolean include(OrganizationId organization) {
+    public boolean isListedOrHasNoList(OrganizationId organization) {
         return listed.map(list -> Collections.binarySearch(list, organization) >= 0)
                 .orElse(true);
     }

@@ -295,7 +295,7 @@ class BatchValidatorTest {
         Proposal proposal = new Proposal(header, fixture.sign(header.author(), Proposal.signedBytes(header)));
         List<Approval> approvals = fixture.document.organizations().stream()
                 .map(Organization::id)
-                .filter(id -> !id.equals(header.author()) && header.parties().include(id))
+                .filter(id -> !id.equals(header.author()) && header.parties().isListedOrHasNoList(id))
                 .map(id -> approval(
                         proposal,
                         id,

@@ -36,7 +36,7 @@ class EndorsementPolicyResolverTest {
     void samplePoliciesAlwaysRequireReader(Section section) {
         List<Header> writable = allHeaders(section).stream()
                 .filter(header -> document.writes(header.author(), section)
-                        && header.parties().include(header.author()))
+                        && header.parties().isListedOrHasNoList(header.author()))
                 .toList();
 
         assertThat(writable).allMatch(header -> resolved(header).equals(asWritten(header)));
@@ -91,7 +91,7 @@ class EndorsementPolicyResolverTest {
 
     private Optional<ResolvedPolicy> asWritten(Header header) {
         Map<OrganizationId, Set<Role>> roles = document.organizations().stream()
-                .filter(party -> header.parties().include(party.id()))
+                .filter(party -> header.parties().isListedOrHasNoList(party.id()))
                 .collect(Collectors.toMap(Organization::id, Organization::roles));
         EndorsementPolicy policy =
                 document.terms(header.section()).orElseThrow().policy();

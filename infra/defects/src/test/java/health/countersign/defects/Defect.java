@@ -87,7 +87,7 @@ enum Defect {
             "member.reviewer.DeadlineReviewTest#refusesPassedDeadline"),
     LET_OUTSIDERS_IN(
             "An organization can write to a card although it is not one of the card's parties.",
-            "domain.Parties#include(OrganizationId)",
+            "domain.Parties#isListedOrHasNoList(OrganizationId)",
             DefectAdvice.ReturnsTrue.class,
             "domain.BatchValidatorTest#rejectsUnauthorizedAuthorAndWrongPolicy"),
     REUSE_A_REFUSED_SEAL(

@@ -27,7 +27,7 @@ public final class DefectImplementations {
     public static List<OrganizationId> allParties(ConsortiumDocument document, Parties parties) {
         return document.organizations().stream()
                 .map(Organization::id)
-                .filter(parties::include)
+                .filter(parties::isListedOrHasNoList)
                 .toList();
     }
 

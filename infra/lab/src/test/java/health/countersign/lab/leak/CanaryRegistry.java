@@ -98,6 +98,6 @@ public final class CanaryRegistry {
      * consortium is never a party.
      */
     public boolean isParty(OrganizationId reader, Parties parties) {
-        return document.organization(reader).isPresent() && parties.include(reader);
+        return document.organization(reader).isPresent() && parties.isListedOrHasNoList(reader);
     }
 }

@@ -177,7 +177,7 @@ public final class PackFixture {
     EndorsedChange endorsed(Header header) {
         Proposal proposal = proposal(header, HOSPITAL_A);
         List<Approval> approvals = Stream.of(CLINIC, INSURER)
-                .filter(parties::include)
+                .filter(parties::isListedOrHasNoList)
                 .map(each -> approval(proposal, each, each))
                 .toList();
         return new EndorsedChange(proposal, approvals, List.of());

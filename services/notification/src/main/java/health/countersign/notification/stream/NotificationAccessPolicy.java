@@ -76,7 +76,7 @@ public final class NotificationAccessPolicy {
         if (sections == null || change.subject().card().isCheck()) {
             return false;
         }
-        boolean party = change.parties().include(organization);
+        boolean party = change.parties().isListedOrHasNoList(organization);
         if (change.named().contains(organization)
                 || (change.readers().contains(organization)
                         && sections.contains(change.subject().section()))) {
