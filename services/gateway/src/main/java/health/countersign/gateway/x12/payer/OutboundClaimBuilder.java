@@ -122,7 +122,7 @@ record OutboundClaimBuilder(ClaimIntake intake) {
 
     private Future<ClaimContent> generate(PayerClaim claim) {
         return ClaimReferences.load(claim.resource(), intake.fhir())
-                .map(references -> new FhirClaimMapper(claim, references, payerId()).map());
+                .map(references -> new Claim837Generator(claim, references, payerId()).map());
     }
 
     /** Returns the payer id for a claim that has none: one that the settings map to this member, or the member id. */

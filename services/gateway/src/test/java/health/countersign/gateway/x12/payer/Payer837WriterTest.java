@@ -141,7 +141,7 @@ class Payer837WriterTest {
     @Test
     void fhirClaimBecomesAValid837WithItsGapsReported() {
         PayerClaim claim = load(List.of(received(json(FHIR_CLAIM))), List.of()).get(0);
-        ClaimContent content = new FhirClaimMapper(claim, REFERENCES, "60054").map();
+        ClaimContent content = new Claim837Generator(claim, REFERENCES, "60054").map();
 
         assertThat(write(claim, content, Optional.empty()))
                 .containsSubsequence(
@@ -170,7 +170,7 @@ class Payer837WriterTest {
 
         assertThat(String.join(
                         " ",
-                        new FhirClaimMapper(claim, REFERENCES, "60054").map().gaps()))
+                        new Claim837Generator(claim, REFERENCES, "60054").map().gaps()))
                 .contains("item.quantity.unit", "the state in the patient's address");
     }
 
@@ -186,7 +186,7 @@ class Payer837WriterTest {
                 .add("2")
                 .add("3");
 
-        ClaimContent content = new FhirClaimMapper(claim, REFERENCES, "60054").map();
+        ClaimContent content = new Claim837Generator(claim, REFERENCES, "60054").map();
 
         assertThat(PYX12.add(new Payer837Writer(claim, content, ZoneOffset.UTC).write(Optional.empty())))
                 .contains("*" + "s".repeat(35), "N4*" + "C".repeat(30) + "~");
@@ -208,7 +208,7 @@ class Payer837WriterTest {
                 .put("postalCode", "80331")
                 .put("country", "DE");
 
-        ClaimContent content = new FhirClaimMapper(claim, REFERENCES, "prairie-mutual-insurance").map();
+        ClaimContent content = new Claim837Generator(claim, REFERENCES, "prairie-mutual-insurance").map();
         Payer837Writer writer = new Payer837Writer(claim, content, ZoneOffset.UTC);
 
         assertThat(PYX12.add(writer.write(Optional.empty())))
@@ -228,9 +228,9 @@ class Payer837WriterTest {
                 .put("valueString", "OWN");
         PayerClaim claim = load(List.of(resource), List.of()).get(0);
 
-        String file =
-                String.join("~", write(claim, new FhirClaimMapper(claim, REFERENCES, "60054").map(), Optional.empty()))
-                        + "~";
+        String file = String.join(
+                        "~", write(claim, new Claim837Generator(claim, REFERENCES, "60054").map(), Optional.empty()))
+                + "~";
 
         assertThat(file).containsSubsequence("REF*G1*WHOLE~", "LX*1~", "LX*2~", "REF*G1*OWN~");
         assertThat(numbersOfItems(claim(file))).containsExactly("WHOLE", "OWN");
@@ -263,7 +263,7 @@ class Payer837WriterTest {
     void claimWithoutItsOwn837KeepsItsCodesAndAmounts() {
         for (String file : List.of(PROFESSIONAL, INSTITUTIONAL)) {
             PayerClaim claim = load(List.of(claim(file)), List.of()).get(0);
-            ClaimContent content = new FhirClaimMapper(claim, new ClaimReferences(Map.of()), "other").map();
+            ClaimContent content = new Claim837Generator(claim, new ClaimReferences(Map.of()), "other").map();
             JsonNode again = claim(String.join("~", write(claim, content, Optional.empty())) + "~");
 
             assertThat(again.path("diagnosis")).isEqualTo(claim.resource().path("diagnosis"));
@@ -295,7 +295,7 @@ class Payer837WriterTest {
         PayerClaim claim = load(List.of(received(json(FHIR_CLAIM.replace(right, wrong)))), List.of())
                 .get(0);
 
-        assertThatThrownBy(() -> new FhirClaimMapper(claim, REFERENCES, "60054").map())
+        assertThatThrownBy(() -> new Claim837Generator(claim, REFERENCES, "60054").map())
                 .hasMessageContaining(reason);
     }
 

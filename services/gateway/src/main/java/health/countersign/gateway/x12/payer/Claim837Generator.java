@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Generates an 837 for a Claim that has none of its own. It reports each value that it omits or has to fill in. */
-final class FhirClaimMapper {
+final class Claim837Generator {
     private static final Set<String> MAPPED = Set.of(
             "resourceType",
             "id",
@@ -84,7 +84,7 @@ final class FhirClaimMapper {
      *
      * @param ownPayerId the payer id to use if the Claim has none
      */
-    FhirClaimMapper(PayerClaim source, ClaimReferences references, String ownPayerId) {
+    Claim837Generator(PayerClaim source, ClaimReferences references, String ownPayerId) {
         this.source = source;
         this.claim = source.withTotal();
         this.ownPayerId = ownPayerId;
@@ -134,7 +134,7 @@ final class FhirClaimMapper {
             throw X12Exception.invalid("The Claim must have 1 to " + MAX_LINES + " items.");
         }
         BigDecimal sum =
-                claim.path("item").valueStream().map(FhirClaimMapper::net).reduce(BigDecimal.ZERO, BigDecimal::add);
+                claim.path("item").valueStream().map(Claim837Generator::net).reduce(BigDecimal.ZERO, BigDecimal::add);
         if (sum.signum() < 0 || sum.compareTo(source.charge()) != 0) {
             throw X12Exception.invalid(
                     "The Claim must have a charge that is not negative and equals the sum of its items.");
