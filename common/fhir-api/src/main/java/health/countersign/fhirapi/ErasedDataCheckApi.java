@@ -7,7 +7,7 @@ import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.repeat.AttachmentTexts;
 import health.countersign.member.repeat.LabelInheritance;

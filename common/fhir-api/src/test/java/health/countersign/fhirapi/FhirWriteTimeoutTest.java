@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.attachment.AttachmentFileService;

@@ -4,7 +4,7 @@ import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.card.PeerDisclosurePolicy;

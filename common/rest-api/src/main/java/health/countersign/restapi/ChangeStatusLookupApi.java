@@ -1,6 +1,6 @@
 package health.countersign.restapi;
 
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.CardReadPolicy;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;

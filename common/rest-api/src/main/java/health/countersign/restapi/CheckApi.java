@@ -2,7 +2,7 @@ package health.countersign.restapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.CardReadPolicy;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;

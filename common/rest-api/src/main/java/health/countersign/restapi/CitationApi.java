@@ -9,7 +9,7 @@ import health.countersign.domain.DisclosableField;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.citation.BilledVisitCheck;

@@ -2,7 +2,7 @@ package health.countersign.restapi;
 
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.citation.ClaimCheck;

@@ -1,7 +1,7 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.Section;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.PrivacyMode;

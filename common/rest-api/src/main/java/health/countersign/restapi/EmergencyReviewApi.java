@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.emergency.EmergencyAccessGrant;

@@ -1,6 +1,6 @@
 package health.countersign.restapi;
 
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ApiResponse;

@@ -5,7 +5,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;

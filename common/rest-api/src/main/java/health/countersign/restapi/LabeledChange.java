@@ -1,7 +1,7 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.Confidentiality;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.label.CompanionUpdate;
 import health.countersign.member.label.EntryWrite;
 import health.countersign.member.label.LabelEffect;

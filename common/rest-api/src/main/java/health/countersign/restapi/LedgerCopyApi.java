@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.LedgerTransactionPosition;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;

@@ -5,7 +5,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.fhir.identity.MessageSubject;
 import health.countersign.fhir.value.Identifier;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.http.ApiResponse;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.CardReadPolicy;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;

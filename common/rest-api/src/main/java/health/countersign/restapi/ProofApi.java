@@ -10,7 +10,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.ledger.Transaction;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.CardReadPolicy;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;

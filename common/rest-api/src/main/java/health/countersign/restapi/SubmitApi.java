@@ -3,7 +3,7 @@ package health.countersign.restapi;
 import health.countersign.domain.CardId;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Section;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.attachment.AttachmentFileService;

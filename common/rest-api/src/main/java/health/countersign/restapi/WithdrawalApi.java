@@ -1,7 +1,7 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;

@@ -18,7 +18,7 @@ import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Transaction;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.ProposalSigner;

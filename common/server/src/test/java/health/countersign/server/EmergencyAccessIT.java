@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.emergency.EmergencyRateLimit;
 import health.countersign.member.restriction.RestrictionFixtures;
 import health.countersign.platform.auth.PrivacyMode;

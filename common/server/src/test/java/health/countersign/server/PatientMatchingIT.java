@@ -7,7 +7,7 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;

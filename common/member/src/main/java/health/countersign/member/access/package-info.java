@@ -1,2 +1,2 @@
-/** Decides which of the organization's stored entries a caller may read and write. */
+/** Defines the token scopes, and decides which stored entries a caller may read and write. */
 package health.countersign.member.access;

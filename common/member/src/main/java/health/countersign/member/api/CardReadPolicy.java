@@ -2,6 +2,7 @@ package health.countersign.member.api;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.platform.auth.Caller;

@@ -1,7 +1,7 @@
 package health.countersign.member.audit;
 
 import health.countersign.domain.CardId;
-import health.countersign.member.api.ApiScopes;
+import health.countersign.member.access.ApiScopes;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScope;

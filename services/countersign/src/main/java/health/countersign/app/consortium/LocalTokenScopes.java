@@ -1,12 +1,12 @@
 package health.countersign.app.consortium;
 
-import static health.countersign.member.api.ApiScopes.AUDIT;
-import static health.countersign.member.api.ApiScopes.CITE;
-import static health.countersign.member.api.ApiScopes.ERASE;
-import static health.countersign.member.api.ApiScopes.READ;
-import static health.countersign.member.api.ApiScopes.READS;
-import static health.countersign.member.api.ApiScopes.REQUEST_EMERGENCY;
-import static health.countersign.member.api.ApiScopes.WRITE;
+import static health.countersign.member.access.ApiScopes.AUDIT;
+import static health.countersign.member.access.ApiScopes.CITE;
+import static health.countersign.member.access.ApiScopes.ERASE;
+import static health.countersign.member.access.ApiScopes.READ;
+import static health.countersign.member.access.ApiScopes.READS;
+import static health.countersign.member.access.ApiScopes.REQUEST_EMERGENCY;
+import static health.countersign.member.access.ApiScopes.WRITE;
 
 import health.countersign.notification.webhook.SubscriptionsApi;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package health.countersign.member.api;
+package health.countersign.member.access;
 
 /** The token scopes of the REST API. */
 public final class ApiScopes {
