@@ -14,6 +14,7 @@ import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.demo.DemoClientSession;
 import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
+import health.countersign.lab.local.TrialTerms;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +40,7 @@ class ManyOrganizationsIT {
         LogConfigurator.quiet(false);
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         FoundingTerms agreement = FoundingTerms.withDefaults(
-                        "many", FoundingTerms.trial(70).founders(), "embedded")
+                        "many", TrialTerms.ofSize(70).founders(), "embedded")
                 .withLanes(1);
         Path pack = directory.resolve("card.zip");
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files, agreement);

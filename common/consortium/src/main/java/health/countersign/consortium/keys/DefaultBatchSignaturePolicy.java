@@ -39,7 +39,7 @@ public final class DefaultBatchSignaturePolicy {
      * member from each role in turn, starting with the role that has the most members. Within a role, members are taken
      * in list order.
      */
-    static EndorsementPolicy committee(List<PlannedFoundingMember> members) {
+    public static EndorsementPolicy committee(List<PlannedFoundingMember> members) {
         Map<Set<Role>, List<OrganizationId>> byRoles = new LinkedHashMap<>();
         members.forEach(each -> byRoles.computeIfAbsent(each.roles(), roles -> new ArrayList<>())
                 .add(each.id()));

@@ -11,15 +11,12 @@ import health.countersign.domain.Section;
 import health.countersign.domain.SectionAccessRules;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -52,8 +49,6 @@ public record FoundingTerms(
      */
     private static final int MAX_BYTES = 152 * 1024;
 
-    private static final int MIN_TRIAL_SIZE = 5;
-    private static final int MAX_TRIAL_SIZE = 400;
     private static final String ALL_ROLES = "medical billing insurance";
     /**
      * The approval policy for clinical changes: one medical organization other than the author must approve. Payers can
@@ -90,50 +85,6 @@ public record FoundingTerms(
                 PlannedFoundingMember.of("hospital-b", "Hospital B", "medical"),
                 PlannedFoundingMember.of("insurer", "Insurer", "insurance"));
         return withDefaults("laptop", founders, "embedded");
-    }
-
-    /**
-     * Returns the agreement for a trial consortium that runs the given number of organizations on one machine. A fifth
-     * of the organizations are billing offices, a fifth are insurers, and the rest are hospitals. Regardless of the
-     * size, five organizations sign batches and each card has four parties.
-     *
-     * @throws IllegalArgumentException if there are fewer than 5 or more than 400 organizations
-     */
-    public static FoundingTerms trial(int organizations) {
-        if (organizations < MIN_TRIAL_SIZE || organizations > MAX_TRIAL_SIZE) {
-            throw new IllegalArgumentException(
-                    "a trial consortium must have %d to %d organizations".formatted(MIN_TRIAL_SIZE, MAX_TRIAL_SIZE));
-        }
-        int fifth = organizations / 5;
-        List<PlannedFoundingMember> hospitals = numbered("hospital", "medical", organizations - 2 * fifth);
-        List<PlannedFoundingMember> offices = numbered("office", "billing", fifth);
-        List<PlannedFoundingMember> insurers = numbered("insurer", "insurance", fifth);
-        Map<OrganizationId, List<OrganizationId>> lists = new HashMap<>();
-        for (int n = 0; n < hospitals.size(); n++) {
-            lists.put(
-                    hospitals.get(n).id(),
-                    List.of(
-                            hospitals.get((n + 1) % hospitals.size()).id(),
-                            offices.get(n % fifth).id(),
-                            insurers.get(n % fifth).id()));
-        }
-        List<PlannedFoundingMember> all =
-                Stream.of(hospitals, offices, insurers).flatMap(List::stream).toList();
-        return new FoundingTerms(
-                "trial",
-                all,
-                defaultSections(),
-                DefaultBatchSignaturePolicy.committee(all),
-                1,
-                "embedded",
-                Optional.of(lists));
-    }
-
-    private static List<PlannedFoundingMember> numbered(String name, String role, int count) {
-        return IntStream.rangeClosed(1, count)
-                .mapToObj(n ->
-                        PlannedFoundingMember.of(String.format(Locale.ROOT, "%s-%03d", name, n), name + " " + n, role))
-                .toList();
     }
 
     /**

@@ -29,9 +29,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,11 +111,11 @@ class LargeConsortiumTest {
                         ids("hospital-002", "nobody"), "nobody is not a consortium member",
                         ids("hospital-001", "hospital-002"), "among its own partner organizations")
                 .forEach((partners, message) -> {
-                    FoundingTerms trial = FoundingTerms.trial(5);
+                    FoundingTerms agreement = agreementWithPartners(5);
                     Map<OrganizationId, List<OrganizationId>> lists =
-                            new HashMap<>(trial.partners().orElseThrow());
+                            new HashMap<>(agreement.partners().orElseThrow());
                     lists.put(FIRST, partners);
-                    assertThatThrownBy(() -> document(withPartners(trial, lists)))
+                    assertThatThrownBy(() -> document(withPartners(agreement, lists)))
                             .hasMessageContaining(message);
                 });
     }
@@ -137,7 +139,7 @@ class LargeConsortiumTest {
 
     @Test
     void rejectsOversizedDocumentAndReportsHowManyMembersFit() {
-        List<PlannedFoundingMember> founders = FoundingTerms.trial(20).founders().stream()
+        List<PlannedFoundingMember> founders = founders(20).stream()
                 .map(each -> new PlannedFoundingMember(each.id(), "n".repeat(8_000), each.roles()))
                 .toList();
 
@@ -159,7 +161,7 @@ class LargeConsortiumTest {
 
     @Test
     void amendmentKeepsSignersAndPartnersAndRequiresPartnersForNewMember() throws IOException {
-        FoundingTerms many = FoundingTerms.trial(130);
+        FoundingTerms many = agreementWithPartners(130);
         Epoch epoch = amended(many);
         AmendmentBuilder builder = new AmendmentBuilder(epoch);
         builder.add(newcomer());
@@ -192,7 +194,30 @@ class LargeConsortiumTest {
     }
 
     private static FoundingTerms defaultAgreement(int members) {
-        return FoundingTerms.withDefaults("many", FoundingTerms.trial(members).founders(), "embedded");
+        return FoundingTerms.withDefaults("many", founders(members), "embedded");
+    }
+
+    private FoundingTerms agreementWithPartners(int members) {
+        FoundingTerms defaults = defaultAgreement(members);
+        return withPartners(defaults, DefaultCardPartySelector.defaults(document(defaults)));
+    }
+
+    /** Returns founders of which a fifth are billing offices, a fifth are insurers, and the rest are hospitals. */
+    private static List<PlannedFoundingMember> founders(int members) {
+        int fifth = members / 5;
+        return Stream.of(
+                        numbered("hospital", "medical", members - 2 * fifth),
+                        numbered("office", "billing", fifth),
+                        numbered("insurer", "insurance", fifth))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<PlannedFoundingMember> numbered(String name, String role, int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(n ->
+                        PlannedFoundingMember.of(String.format(Locale.ROOT, "%s-%03d", name, n), name + " " + n, role))
+                .toList();
     }
 
     private ConsortiumDocument document(FoundingTerms agreement) {

@@ -20,6 +20,7 @@ import health.countersign.lab.load.ReadBenchmark;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalPorts;
+import health.countersign.lab.local.TrialTerms;
 import health.countersign.ledger.Ed25519;
 import health.countersign.validator.stream.BatchPacingSettings;
 import java.io.IOException;
@@ -201,7 +202,7 @@ public final class LoadCommand extends ConsoleCommand {
 
     private FoundingTerms founders() {
         try {
-            return organizations.map(FoundingTerms::trial).orElseGet(FoundingTerms::localExample);
+            return organizations.map(TrialTerms::ofSize).orElseGet(FoundingTerms::localExample);
         } catch (IllegalArgumentException invalid) {
             throw CommandFailure.usage("invalid value for --organizations: " + invalid.getMessage());
         }
