@@ -22,9 +22,9 @@ class ReleasedGatewayRoutesTest {
         Router router = Router.router(vertx);
         // The APIs' dependencies can be null, because mounting an API only registers its handlers.
         new MessagesApi(null, null, null, null, null, null).mount(router);
-        new ClaimAndRemittanceApi(null, null).mount(router);
-        new PayerApi(null, null, null).mount(router);
-        new EligibilityApi(null, null).mount(router);
+        new ClaimAndRemittanceApi(null, null, null, null, null).mount(router);
+        new PayerApi(null, null, null, null, null).mount(router);
+        new EligibilityApi(null, null, null).mount(router);
         new DocumentsApi(null, null).mount(router);
         new DocumentAssignmentApi(null, null, null).mount(router);
         new SubscriptionRoutes(null, false, null, null, null).mount(router);

@@ -5,7 +5,6 @@ import health.countersign.gateway.cda.DocumentAssignmentApi;
 import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.commit.CommitFollower;
 import health.countersign.gateway.commit.FollowerContext;
-import health.countersign.gateway.delivery.CheckClient;
 import health.countersign.gateway.delivery.DeliveryScheduler;
 import health.countersign.gateway.delivery.ErasureClient;
 import health.countersign.gateway.delivery.ErasureScheduler;
@@ -23,7 +22,6 @@ import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.subscription.SubscriptionModule;
 import health.countersign.gateway.subscription.SubscriptionProblems;
-import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.WatchedFolder;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
@@ -181,16 +179,8 @@ public final class GatewayVerticle extends VerticleBase {
     }
 
     private X12Endpoints createX12Endpoints(Journal journal, MemberServiceConnection service) {
-        X12Endpoints x12 = new X12Endpoints(
-                new ClaimIntake(
-                        vertx,
-                        settings.organization(),
-                        settings.x12(),
-                        journal,
-                        service.fhir(),
-                        new CheckClient(service),
-                        platform.clock()),
-                service);
+        X12Endpoints x12 =
+                new X12Endpoints(vertx, settings.organization(), settings.x12(), journal, platform.clock(), service);
         x12.addHealthCheck(platform.health());
         stopActions.push(x12::stopFolder);
         return x12;

@@ -1,14 +1,21 @@
 package health.countersign.gateway;
 
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.delivery.CheckClient;
+import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.MessageReadAuditor;
+import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.x12.ClaimAndRemittanceApi;
 import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.FileResponses;
+import health.countersign.gateway.x12.JournalSubmitter;
+import health.countersign.gateway.x12.PayerReportService;
 import health.countersign.gateway.x12.RemittanceFolderWriter;
 import health.countersign.gateway.x12.WatchedFolder;
 import health.countersign.gateway.x12.X12ClaimHandler;
+import health.countersign.gateway.x12.X12Settings;
 import health.countersign.gateway.x12.eligibility.EligibilityApi;
 import health.countersign.gateway.x12.eligibility.EligibilityResponder;
 import health.countersign.gateway.x12.payer.PayerApi;
@@ -18,38 +25,58 @@ import health.countersign.gateway.x12.syntax.Envelope.Kind;
 import health.countersign.gateway.x12.syntax.InterchangeReader;
 import health.countersign.platform.operations.HealthCheckRegistry;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
 /** The gateway's X12 interfaces for providers and payers: the message formats, the routes and the watched folder. */
 final class X12Endpoints {
+    private final Vertx vertx;
+    private final OrganizationId self;
+    private final X12Settings settings;
+    private final Journal journal;
+    private final InstantSource clock;
     private final ClaimIntake intake;
-    private final MemberServiceConnection service;
+    private final PayerReportService reports;
+    private final X12ClaimHandler claims;
     private final PayerClaimFeed feed;
     private final PayerResponseHandler responses;
     private final EligibilityResponder eligibility;
     private final Optional<WatchedFolder> folder;
 
-    X12Endpoints(ClaimIntake intake, MemberServiceConnection service) {
-        this.intake = intake;
-        this.service = service;
-        this.feed = new PayerClaimFeed(intake, service);
-        this.responses = new PayerResponseHandler(intake, service);
-        this.eligibility = new EligibilityResponder(intake);
-        this.folder = intake.settings().folder().map(path -> new WatchedFolder(intake.vertx(), path, this::process));
+    X12Endpoints(
+            Vertx vertx,
+            OrganizationId self,
+            X12Settings settings,
+            Journal journal,
+            InstantSource clock,
+            MemberServiceConnection service) {
+        this.vertx = vertx;
+        this.self = self;
+        this.settings = settings;
+        this.journal = journal;
+        this.clock = clock;
+        FhirServer fhir = service.fhir();
+        this.intake = new ClaimIntake(vertx, settings, new JournalSubmitter(vertx, journal, clock), fhir, clock);
+        this.reports = new PayerReportService(self, settings, fhir, new CheckClient(service));
+        this.claims = new X12ClaimHandler(intake, settings, service);
+        this.feed = new PayerClaimFeed(vertx, self, settings, journal, clock, service);
+        this.responses = new PayerResponseHandler(vertx, self, settings, journal, clock, service);
+        this.eligibility = new EligibilityResponder(vertx, settings, fhir, clock);
+        this.folder = settings.folder().map(path -> new WatchedFolder(vertx, path, this::process));
     }
 
     List<MessageFormatHandler> formats() {
-        X12ClaimHandler claims = new X12ClaimHandler(intake, service);
-        return intake.settings().isPayer() ? List.of(claims, responses) : List.of(claims);
+        return settings.isPayer() ? List.of(claims, responses) : List.of(claims);
     }
 
     void mount(Router router, MessageReadAuditor auditor) {
-        new ClaimAndRemittanceApi(intake, auditor).mount(router);
-        new PayerApi(feed, responses, auditor).mount(router);
-        new EligibilityApi(eligibility, auditor).mount(router);
+        new ClaimAndRemittanceApi(vertx, self, intake, reports, auditor).mount(router);
+        new PayerApi(self, settings, feed, responses, auditor).mount(router);
+        new EligibilityApi(self, eligibility, auditor).mount(router);
     }
 
     void addHealthCheck(HealthCheckRegistry health) {
@@ -57,10 +84,11 @@ final class X12Endpoints {
     }
 
     Future<Void> startFolder() {
-        return folder.map(watched -> watched.start(intake.settings().settle())
-                        .compose(started -> intake.settings().isPayer()
+        return folder.map(watched -> watched.start(settings.settle())
+                        .compose(started -> settings.isPayer()
                                 ? feed.startWritingTo(watched)
-                                : new RemittanceFolderWriter(intake, watched).start()))
+                                : new RemittanceFolderWriter(vertx, settings, reports, journal, clock, watched)
+                                        .start()))
                 .orElseGet(Future::succeededFuture);
     }
 
@@ -69,13 +97,12 @@ final class X12Endpoints {
     }
 
     private Future<FileResponses> process(Buffer file) {
-        return intake.vertx()
-                .executeBlocking(() -> InterchangeReader.firstSetType(file.getBytes()), false)
+        return vertx.executeBlocking(() -> InterchangeReader.firstSetType(file.getBytes()), false)
                 .compose(type -> {
                     if (type.equals(Kind.ELIGIBILITY_INQUIRY.set())) {
                         return eligibility.answerFromFolder(file);
                     }
-                    return intake.settings().isPayer() && PayerResponseHandler.takes(type)
+                    return settings.isPayer() && PayerResponseHandler.takes(type)
                             ? responses.submitFromFolder(file)
                             : intake.submitFromFolder(file);
                 });

@@ -99,9 +99,9 @@ class RouteAccessTableTest {
     void gatewayHasOneRowForEachRouteOfItsRouter(Vertx vertx) {
         Router router = Router.router(vertx);
         new MessagesApi(null, null, null, null, null, null).mount(router);
-        new ClaimAndRemittanceApi(null, null).mount(router);
-        new PayerApi(null, null, null).mount(router);
-        new EligibilityApi(null, null).mount(router);
+        new ClaimAndRemittanceApi(null, null, null, null, null).mount(router);
+        new PayerApi(null, null, null, null, null).mount(router);
+        new EligibilityApi(null, null, null).mount(router);
         new DocumentsApi(null, null).mount(router);
         new DocumentAssignmentApi(null, null, null).mount(router);
         new SubscriptionRoutes(null, false, null, null, null).mount(router);

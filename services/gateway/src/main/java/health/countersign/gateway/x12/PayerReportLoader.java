@@ -2,6 +2,7 @@ package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.gateway.delivery.CheckClient;
 import health.countersign.gateway.delivery.FhirServer;
@@ -23,7 +24,8 @@ import java.util.stream.Stream;
  * and call it on the event loop.
  */
 final class PayerReportLoader {
-    private final ClaimIntake intake;
+    private final OrganizationId self;
+    private final X12Settings settings;
     private final FhirServer fhir;
     private final ChunkedSearch search;
     private final CheckClient client;
@@ -42,12 +44,14 @@ final class PayerReportLoader {
      *
      * @param allowsIncomplete whether to report responses even if their stored check has not arrived
      */
-    PayerReportLoader(ClaimIntake intake, boolean allowsIncomplete) {
-        this.intake = intake;
+    PayerReportLoader(
+            OrganizationId self, X12Settings settings, FhirServer fhir, CheckClient client, boolean allowsIncomplete) {
+        this.self = self;
+        this.settings = settings;
         this.allowsIncomplete = allowsIncomplete;
-        this.fhir = intake.fhir();
+        this.fhir = fhir;
         this.search = new ChunkedSearch(fhir);
-        this.client = intake.checks();
+        this.client = client;
     }
 
     /** Returns the responses to the claims of a submitted file. */
@@ -129,7 +133,7 @@ final class PayerReportLoader {
                                 stored,
                                 ofLines.stream().map(PayerReport::patientOf).toList(),
                                 allowsIncomplete)))
-                .map(report -> report.withCutNotices(intake.self().value(), intake.settings()));
+                .map(report -> report.withCutNotices(self.value(), settings));
     }
 
     /** Returns the responses of the matched lines, and the claims of the assigned lines. */

@@ -1,12 +1,15 @@
 package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -23,20 +26,32 @@ public final class RemittanceFolderWriter {
     /** The least time for which a stored check and its responses, which are separate changes, wait for each other. */
     private static final Duration MIN_CHECK_WAIT = Duration.ofSeconds(15);
 
-    private final ClaimIntake intake;
+    private final Vertx vertx;
+    private final X12Settings settings;
+    private final PayerReportService reports;
+    private final InstantSource clock;
     private final FolderOutbox outbox;
     private final PendingCheckList pending;
     private final EarlyPaymentLog earlyPayments;
 
-    public RemittanceFolderWriter(ClaimIntake intake, WatchedFolder folder) {
-        this.intake = intake;
-        this.outbox = new FolderOutbox(folder, intake.journal(), "x12 remitted");
-        this.pending = new PendingCheckList(intake.journal());
-        this.earlyPayments = new EarlyPaymentLog(intake.journal());
+    public RemittanceFolderWriter(
+            Vertx vertx,
+            X12Settings settings,
+            PayerReportService reports,
+            Journal journal,
+            InstantSource clock,
+            WatchedFolder folder) {
+        this.vertx = vertx;
+        this.settings = settings;
+        this.reports = reports;
+        this.clock = clock;
+        this.outbox = new FolderOutbox(folder, journal, "x12 remitted");
+        this.pending = new PendingCheckList(journal);
+        this.earlyPayments = new EarlyPaymentLog(journal);
     }
 
     public Future<Void> start() {
-        return outbox.start(intake.clock().instant(), intake.settings().remittances(), this::poll);
+        return outbox.start(clock.instant(), settings.remittances(), this::poll);
     }
 
     /**
@@ -44,10 +59,10 @@ public final class RemittanceFolderWriter {
      * so an incomplete check is reported only after none has arrived for a whole polling interval.
      */
     private Future<Instant> poll(Instant since) {
-        Instant now = intake.clock().instant();
-        Instant settledAt = now.minus(intake.settings().remittances());
+        Instant now = clock.instant();
+        Instant settledAt = now.minus(settings.remittances());
         Instant checksSettledAt = Collections.min(List.of(settledAt, now.minus(MIN_CHECK_WAIT)));
-        return intake.payerReports().since(since).compose(report -> {
+        return reports.newLoader().since(since).compose(report -> {
             Map<Boolean, List<FundsTransfer>> bySettled = report.transfers().stream()
                     .sorted(Comparator.comparing(FundsTransfer::firstReceived))
                     .collect(Collectors.partitioningBy(transfer ->
@@ -102,10 +117,10 @@ public final class RemittanceFolderWriter {
                 .filter(notice -> notice.code().equals(PayerNotice.CHECK_PENDING))
                 .map(PayerNotice::response)
                 .toList();
-        return pending.addAndFindOverdue(waiting, now.minus(intake.settings().checkWait()))
+        return pending.addAndFindOverdue(waiting, now.minus(settings.checkWait()))
                 .compose(overdue -> overdue.isEmpty()
                         ? Future.succeededFuture()
-                        : intake.incompletePayerReports()
+                        : reports.newIncompleteLoader()
                                 .forResponses(overdue)
                                 .compose(this::writeWithoutChecks)
                                 .compose(written -> pending.remove(overdue)));
@@ -118,9 +133,8 @@ public final class RemittanceFolderWriter {
                 .filter(transfer -> transfer.payments().get(0).needsStoredCheck())
                 .toList();
         List<PayerNotice> notices = missing.stream()
-                .flatMap(transfer -> Stream.concat(
-                        Stream.of(PayerNotice.ofMissingCheck(transfer)),
-                        PayerNotice.ofCutValues(transfer, intake.self().value(), intake.settings()).stream()))
+                .flatMap(transfer ->
+                        Stream.concat(Stream.of(PayerNotice.ofMissingCheck(transfer)), reports.findCutValues(transfer)))
                 .toList();
         return writeNotices(notices).compose(written -> SequentialFutures.each(missing, this::writePayments));
     }
@@ -140,7 +154,7 @@ public final class RemittanceFolderWriter {
                 notice.key(),
                 () -> Map.of(
                         "payer.277",
-                        notice.status(intake.settings()).orElse(""),
+                        notice.status(settings).orElse(""),
                         "notice.txt",
                         (notice.isAboutCheck() ? "Check " : "") + notice.number() + " " + notice.reason() + "\n"),
                 List.of(notice.key()),
@@ -179,7 +193,7 @@ public final class RemittanceFolderWriter {
                         .notesToClear(check)
                         .compose(notes -> publish(
                                 check.id(),
-                                () -> rest.map(lines -> Map.of("835", intake.remittance(List.of(lines))))
+                                () -> rest.map(lines -> Map.of("835", reports.write835(List.of(lines))))
                                         .orElse(Map.of()),
                                 keys,
                                 notes)));
@@ -195,7 +209,7 @@ public final class RemittanceFolderWriter {
                         check.id(),
                         () -> rest.isEmpty()
                                 ? Map.of()
-                                : Map.of("835", intake.remittance(List.of(new PaymentTransfer(rest, BigDecimal.ZERO)))),
+                                : Map.of("835", reports.write835(List.of(new PaymentTransfer(rest, BigDecimal.ZERO)))),
                         keys,
                         Map.of()));
     }
@@ -232,7 +246,7 @@ public final class RemittanceFolderWriter {
                 .notesToAdd(early)
                 .compose(notes -> publish(
                         ContentIdGenerator.uuid(String.join("", keys)).toString(),
-                        () -> Map.of("835", intake.remittance(List.of(part))),
+                        () -> Map.of("835", reports.write835(List.of(part))),
                         Stream.of(withoutCheck, keys.stream(), isFirstFile ? total.stream() : Stream.<String>empty())
                                 .flatMap(each -> each)
                                 .toList(),
@@ -241,7 +255,7 @@ public final class RemittanceFolderWriter {
 
     private Future<Void> publish(
             String name, Supplier<Map<String, String>> files, List<String> keys, Map<String, String> notes) {
-        return intake.vertx()
+        return vertx
                 .executeBlocking(() -> FileResponses.of(files.get(), Stream.empty()), false)
                 .compose(built -> outbox.write(name, built, keys, notes));
     }

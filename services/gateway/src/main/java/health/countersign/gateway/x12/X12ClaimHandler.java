@@ -25,7 +25,8 @@ import java.util.Map;
  * Parses X12 837 claim files and delivers their claims to the FHIR server. Each claim is stored as a separate message.
  * It becomes a FHIR Claim that references the Encounters that it charges for.
  */
-public record X12ClaimHandler(ClaimIntake intake, MemberServiceConnection service) implements MessageFormatHandler {
+public record X12ClaimHandler(ClaimIntake intake, X12Settings settings, MemberServiceConnection service)
+        implements MessageFormatHandler {
     static final String NAME = "x12";
     public static final String MEDIA_TYPE = "application/edi-x12";
     private static final String RESUBMITTED =
@@ -49,7 +50,7 @@ public record X12ClaimHandler(ClaimIntake intake, MemberServiceConnection servic
     @Override
     public ParseResult read(Buffer source) {
         Instant submitted = intake.now();
-        ClaimFile file = ClaimFile.read(source, intake.settings());
+        ClaimFile file = ClaimFile.read(source, settings);
         if (file.parts().isEmpty()) {
             return new ParseResult(
                     file.messages(), stored -> Buffer.buffer(file.problems().get(0)));
@@ -117,7 +118,7 @@ public record X12ClaimHandler(ClaimIntake intake, MemberServiceConnection servic
             return findPriorClaim(source, claim, patients, fhir)
                     .compose(prior -> new ClaimWriter(fhir).put(prior.put("status", "cancelled")));
         }
-        return new ClaimEncounterFinder(service, intake.settings())
+        return new ClaimEncounterFinder(service, settings)
                 .find(source, patients)
                 .compose(found -> {
                     link(claim, found);
@@ -159,7 +160,7 @@ public record X12ClaimHandler(ClaimIntake intake, MemberServiceConnection servic
         return fhir.search(
                         "Coverage",
                         Map.of("patient", claim.at("/patient/reference").asText()))
-                .map(coverages -> new ClaimCoverageChecker(intake.settings(), source)
+                .map(coverages -> new ClaimCoverageChecker(settings, source)
                         .check(claim, coverages).stream()
                                 // If the card has no Coverage at all, nothing contradicts the claim.
                                 .map(text -> coverages.isEmpty()

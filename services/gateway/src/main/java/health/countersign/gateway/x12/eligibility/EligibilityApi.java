@@ -2,6 +2,7 @@ package health.countersign.gateway.x12.eligibility;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.MessageReadAuditor;
 import health.countersign.gateway.x12.FileResponses;
 import health.countersign.gateway.x12.X12Routes;
@@ -15,7 +16,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.stream.Stream;
 
 /** The route that answers a 270 with a 271. */
-public record EligibilityApi(EligibilityResponder responder, MessageReadAuditor auditor) {
+public record EligibilityApi(OrganizationId self, EligibilityResponder responder, MessageReadAuditor auditor) {
     /** Adds the route. Call it after mounting the handler that checks tokens. */
     public void mount(Router router) {
         router.post("/v1/eligibility").handler(context -> X12Routes.respond(context, answer(context)));
@@ -23,7 +24,7 @@ public record EligibilityApi(EligibilityResponder responder, MessageReadAuditor 
 
     /** As in a real-time exchange, the caller gets the 999 only if a part of the file is rejected. */
     private Future<ApiResponse> answer(RoutingContext context) {
-        BearerAuthHandler.ownCaller(context, "cards:read", responder.intake().self());
+        BearerAuthHandler.ownCaller(context, "cards:read", self);
         return responder
                 .answer(Buffer.buffer(JsonBodyParser.bytes(context)))
                 .compose(report -> auditor.recordDisclosure(context, "eligibility", report.patients())

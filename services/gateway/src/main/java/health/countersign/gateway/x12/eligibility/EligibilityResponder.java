@@ -1,14 +1,17 @@
 package health.countersign.gateway.x12.eligibility;
 
-import health.countersign.gateway.x12.ClaimIntake;
+import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.x12.FileResponses;
+import health.countersign.gateway.x12.X12Settings;
 import health.countersign.gateway.x12.eligibility.Eligibility271Writer.Answer;
 import health.countersign.gateway.x12.syntax.CheckedFile;
 import health.countersign.gateway.x12.syntax.Envelope.Kind;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import java.time.InstantSource;
 import java.time.LocalDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +19,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Answers 270 files. It stores nothing. Call it on the event loop. */
-public record EligibilityResponder(ClaimIntake intake) {
+public record EligibilityResponder(Vertx vertx, X12Settings settings, FhirServer fhir, InstantSource clock) {
     private static final int MAX_INQUIRIES = 1_000;
 
     /**
@@ -38,15 +41,13 @@ public record EligibilityResponder(ClaimIntake intake) {
     }
 
     Future<Report> answer(Buffer sent) {
-        LocalDateTime now = LocalDateTime.ofInstant(
-                intake.clock().instant(), intake.settings().timeZone());
-        CoverageFinder finder = new CoverageFinder(intake.fhir(), intake.settings(), now.toLocalDate());
-        return intake.vertx()
-                .executeBlocking(() -> read(sent), false)
+        LocalDateTime now = LocalDateTime.ofInstant(clock.instant(), settings.timeZone());
+        CoverageFinder finder = new CoverageFinder(fhir, settings, now.toLocalDate());
+        return vertx.executeBlocking(() -> read(sent), false)
                 .compose(file -> SequentialFutures.map(
                                 file.items(),
                                 inquiry -> finder.find(inquiry).map(result -> new Answer(inquiry, result)))
-                        .compose(answers -> intake.vertx().executeBlocking(() -> report(file, answers, now), false)));
+                        .compose(answers -> vertx.executeBlocking(() -> report(file, answers, now), false)));
     }
 
     static CheckedFile<EligibilityInquiry> read(Buffer sent) {

@@ -4,13 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.gateway.delivery.CheckClient;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
+import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageState;
 import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.UndeliveredReason;
-import health.countersign.gateway.x12.ClaimIntake;
+import health.countersign.gateway.x12.X12Settings;
 import health.countersign.gateway.x12.syntax.Loop;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;
@@ -20,18 +22,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Delivers the messages for whole checks, and tells their claims whether the check is stored. */
-record CheckDelivery(ClaimIntake intake) {
+record CheckDelivery(Vertx vertx, X12Settings settings, Journal journal, CheckClient checks) {
     /** The start of the name of the journal's note with a stored check's id. The note outlives the check's message. */
     private static final String STORED = "x12 stored ";
 
     private static final int MAX_COPIES = 100;
 
     Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
-        return intake.vertx()
-                .executeBlocking(
+        return vertx.executeBlocking(
                         () -> RemittedCheck.in(PayerFile.parse(content)).get(0), false)
-                .compose(check -> intake.checks()
-                        .isEnabled()
+                .compose(check -> checks.isEnabled()
                         .compose(enabled -> enabled
                                 ? storeUnlessRepeated(RemittedCheck.idOf(message), check, fhir)
                                 : Future.succeededFuture(withoutFeature(check))));
@@ -72,8 +72,7 @@ record CheckDelivery(ClaimIntake intake) {
         if (!(source instanceof RemittedClaim claim)) {
             return Future.succeededFuture(source.id());
         }
-        return intake.journal()
-                .findByNames(List.of(RemittedCheck.key(claim.heading())), 0, MAX_COPIES)
+        return journal.findByNames(List.of(RemittedCheck.key(claim.heading())), 0, MAX_COPIES)
                 .compose(copies -> compare(
                         claim.heading(),
                         stored -> copies.stream()
@@ -88,11 +87,9 @@ record CheckDelivery(ClaimIntake intake) {
      * @param hasOtherVersion tests whether there is a check besides the stored one with the given id
      */
     private Future<StoredCheckComparison> compare(Loop heading, Predicate<String> hasOtherVersion) {
-        return intake.journal()
-                .note(STORED + RemittedCheck.key(heading))
+        return journal.note(STORED + RemittedCheck.key(heading))
                 .compose(stored -> stored.filter(hasOtherVersion).isPresent()
-                        ? intake.checks()
-                                .search("number", heading.first("TRN").get(2))
+                        ? checks.search("number", heading.first("TRN").get(2))
                                 .map(found -> StoredCheckComparison.of(heading, found))
                         : Future.succeededFuture(StoredCheckComparison.NONE));
     }
@@ -100,11 +97,10 @@ record CheckDelivery(ClaimIntake intake) {
     private Future<DeliveryResult> store(String id, RemittedCheck check, FhirServer fhir) {
         return new RecordedResponseFinder(fhir)
                 .find(check.claims())
-                .compose(recorded -> intake.vertx().executeBlocking(() -> body(check, recorded), false))
-                .compose(body -> intake.checks().put(id, body))
+                .compose(recorded -> vertx.executeBlocking(() -> body(check, recorded), false))
+                .compose(body -> checks.put(id, body))
                 .compose(result -> result.state() == MessageState.DELIVERED
-                        ? intake.journal()
-                                .note(STORED + RemittedCheck.key(check.heading()), id)
+                        ? journal.note(STORED + RemittedCheck.key(check.heading()), id)
                                 .map(result)
                         : Future.succeededFuture(result));
     }
@@ -113,8 +109,7 @@ record CheckDelivery(ClaimIntake intake) {
         Function<RemittedClaim, UUID> responseId = claim -> Optional.ofNullable(recorded.get(claim.id()))
                 .map(response -> UUID.fromString(response.path("id").asText()))
                 .orElseGet(claim::id);
-        return Buffer.buffer(
-                CheckMapper.map(check, responseId, intake.settings()).toString());
+        return Buffer.buffer(CheckMapper.map(check, responseId, settings).toString());
     }
 
     /**
@@ -124,14 +119,12 @@ record CheckDelivery(ClaimIntake intake) {
     Future<Boolean> isStoredWhole(RemittedClaim claim) {
         String key = RemittedCheck.key(claim.heading());
         // The note is written before the message leaves the queue, so this order cannot miss both.
-        return intake.journal()
-                .findByNames(List.of(key), 0, MAX_COPIES)
-                .compose(copies -> intake.journal()
-                        .note(STORED + key)
+        return journal.findByNames(List.of(key), 0, MAX_COPIES)
+                .compose(copies -> journal.note(STORED + key)
                         .compose(note -> note.isEmpty()
                                         && copies.stream()
                                                 .anyMatch(copy -> copy.state().isBlocking())
-                                ? intake.checks().isEnabled()
+                                ? checks.isEnabled()
                                 : Future.succeededFuture(note.isPresent())));
     }
 }

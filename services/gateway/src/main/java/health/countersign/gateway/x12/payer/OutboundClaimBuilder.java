@@ -2,20 +2,23 @@ package health.countersign.gateway.x12.payer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.claim.ClaimState;
+import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.UnavailableException;
-import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.ClaimWriter;
 import health.countersign.gateway.x12.Parsed837Claim;
 import health.countersign.gateway.x12.PatientClaimHistory;
+import health.countersign.gateway.x12.X12Settings;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Builds the 837 for the current version of a Claim: an original, a replacement or a void. */
-record OutboundClaimBuilder(ClaimIntake intake) {
+record OutboundClaimBuilder(Vertx vertx, OrganizationId self, X12Settings settings, FhirServer fhir) {
     private static final String ATTACHMENT_DIFFERS =
             "The attached 837 differs from the countersigned Claim, so it was not used.";
 
@@ -65,8 +68,7 @@ record OutboundClaimBuilder(ClaimIntake intake) {
     /** Returns the versions before the loaded one, newest first. */
     private Future<List<JsonNode>> earlierVersions(PayerClaim claim) {
         JsonNode current = claim.resource().at("/meta/versionId");
-        return intake.fhir()
-                .read("Claim/" + claim.id() + "/_history")
+        return fhir.read("Claim/" + claim.id() + "/_history")
                 .map(history -> history.stream()
                         .flatMap(bundle -> bundle.path("entry").valueStream())
                         .map(entry -> entry.path("resource"))
@@ -84,8 +86,7 @@ record OutboundClaimBuilder(ClaimIntake intake) {
                             + " member in 'insurer', and to refer to the Patient by its id."));
         }
         return content(claim)
-                .map(content ->
-                        new Payer837Writer(claim, content, intake.settings().timeZone()))
+                .map(content -> new Payer837Writer(claim, content, settings.timeZone()))
                 .map(writer -> new OutboundClaim(
                         claim,
                         writer.write(onFile),
@@ -106,32 +107,30 @@ record OutboundClaimBuilder(ClaimIntake intake) {
     }
 
     private Future<ClaimContent> content(PayerClaim claim) {
-        return intake.vertx()
-                .executeBlocking(() -> ClaimWriter.original(claim.resource(), intake.settings()), false)
+        return vertx.executeBlocking(() -> ClaimWriter.original(claim.resource(), settings), false)
                 .compose(attached ->
                         attached.map(original -> verify(original, claim)).orElseGet(() -> generate(claim)));
     }
 
     private Future<ClaimContent> verify(Parsed837Claim original, PayerClaim claim) {
-        return intake.vertx()
-                .executeBlocking(() -> ClaimContent.agrees(original, claim), false)
+        return vertx.executeBlocking(() -> ClaimContent.agrees(original, claim), false)
                 .compose(agrees -> agrees
                         ? Future.succeededFuture(ClaimContent.of(original))
                         : generate(claim).map(content -> content.withGap(ATTACHMENT_DIFFERS)));
     }
 
     private Future<ClaimContent> generate(PayerClaim claim) {
-        return ClaimReferences.load(claim.resource(), intake.fhir())
+        return ClaimReferences.load(claim.resource(), fhir)
                 .map(references -> new Claim837Generator(claim, references, payerId()).map());
     }
 
     /** Returns the payer id for a claim that has none: one that the settings map to this member, or the member id. */
     private String payerId() {
-        return intake.settings().payers().entrySet().stream()
-                .filter(payer -> payer.getValue().member().equals(Optional.of(intake.self())))
+        return settings.payers().entrySet().stream()
+                .filter(payer -> payer.getValue().member().equals(Optional.of(self)))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .findFirst()
-                .orElse(intake.self().value());
+                .orElse(self.value());
     }
 }

@@ -3,9 +3,11 @@ package health.countersign.gateway.x12.payer;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.MessageReadAuditor;
 import health.countersign.gateway.x12.DeliveryStatus;
 import health.countersign.gateway.x12.X12Routes;
+import health.countersign.gateway.x12.X12Settings;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
@@ -20,7 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The routes through which a payer fetches 837 files, and sends its 835 and 277CA files. */
-public record PayerApi(PayerClaimFeed feed, PayerResponseHandler responses, MessageReadAuditor auditor) {
+public record PayerApi(
+        OrganizationId self,
+        X12Settings settings,
+        PayerClaimFeed feed,
+        PayerResponseHandler responses,
+        MessageReadAuditor auditor) {
     /** Adds the routes. Call it after mounting the handler that checks tokens. */
     public void mount(Router router) {
         router.get("/v1/claims").handler(context -> X12Routes.respond(context, claims(context)));
@@ -29,10 +36,8 @@ public record PayerApi(PayerClaimFeed feed, PayerResponseHandler responses, Mess
 
     /** Returns the subject of the caller's token. */
     private String authorize(RoutingContext context, String scope) {
-        String subject = BearerAuthHandler.ownCaller(
-                        context, scope, feed.intake().self())
-                .subject();
-        if (!feed.intake().settings().isPayer()) {
+        String subject = BearerAuthHandler.ownCaller(context, scope, self).subject();
+        if (!settings.isPayer()) {
             throw new ProblemException(
                     409,
                     "not-a-payer",

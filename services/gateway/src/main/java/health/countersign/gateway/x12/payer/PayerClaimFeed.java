@@ -4,14 +4,18 @@ import static health.countersign.gateway.x12.PatientClaimHistory.received;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.MemberServiceConnection;
-import health.countersign.gateway.x12.ClaimIntake;
+import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.x12.FileResponses;
 import health.countersign.gateway.x12.FolderOutbox;
 import health.countersign.gateway.x12.WatchedFolder;
+import health.countersign.gateway.x12.X12Settings;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -23,7 +27,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds the claims that a payer has received, and converts them to 837 files. Call it on the event loop. */
-public record PayerClaimFeed(ClaimIntake intake, MemberServiceConnection service) {
+public record PayerClaimFeed(
+        Vertx vertx,
+        OrganizationId self,
+        X12Settings settings,
+        Journal journal,
+        InstantSource clock,
+        MemberServiceConnection service) {
     private static final int PAGE_SIZE = 100;
     private static final DateTimeFormatter SORTABLE_TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssSSS", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -66,9 +76,9 @@ public record PayerClaimFeed(ClaimIntake intake, MemberServiceConnection service
 
     /** Starts writing each arriving claim to the watched folder. The names of the files sort in order of arrival. */
     public Future<Void> startWritingTo(WatchedFolder folder) {
-        FolderOutbox outbox = new FolderOutbox(folder, intake.journal(), "x12 forwarded");
-        return outbox.start(intake.clock().instant(), intake.settings().claims(), since -> {
-            Instant begun = intake.clock().instant();
+        FolderOutbox outbox = new FolderOutbox(folder, journal, "x12 forwarded");
+        return outbox.start(clock.instant(), settings.claims(), since -> {
+            Instant begun = clock.instant();
             return searchSince(
                             since,
                             page -> outbox.unwritten(page, OutboundClaim::key)
@@ -96,7 +106,7 @@ public record PayerClaimFeed(ClaimIntake intake, MemberServiceConnection service
     }
 
     private Future<Void> searchSince(Instant since, Function<List<ObjectNode>, Future<Boolean>> consumer) {
-        return intake.fhir()
+        return service.fhir()
                 .searchPages(
                         "Claim",
                         Map.of(
@@ -110,13 +120,13 @@ public record PayerClaimFeed(ClaimIntake intake, MemberServiceConnection service
     }
 
     private Future<List<OutboundClaim>> convert(List<ObjectNode> claims, boolean includeAnswered) {
-        OutboundClaimBuilder builder = new OutboundClaimBuilder(intake);
+        OutboundClaimBuilder builder = new OutboundClaimBuilder(vertx, self, settings, service.fhir());
         return loader().load(claims)
                 .compose(own -> SequentialFutures.map(own, claim -> builder.build(claim, includeAnswered)))
                 .map(all -> all.stream().flatMap(Optional::stream).toList());
     }
 
     private PayerClaimLoader loader() {
-        return new PayerClaimLoader(intake.self(), service, intake.fhir());
+        return new PayerClaimLoader(self, service, service.fhir());
     }
 }

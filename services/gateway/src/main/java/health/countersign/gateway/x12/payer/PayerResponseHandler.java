@@ -3,26 +3,32 @@ package health.countersign.gateway.x12.payer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.OrganizationId;
+import health.countersign.gateway.delivery.CheckClient;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MemberServiceConnection;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.ParseResult;
+import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
 import health.countersign.gateway.journal.UndeliveredReason;
-import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.DeliveryStatus;
 import health.countersign.gateway.x12.ElementParser;
 import health.countersign.gateway.x12.FileResponses;
+import health.countersign.gateway.x12.JournalSubmitter;
 import health.countersign.gateway.x12.WatchedFolder;
 import health.countersign.gateway.x12.X12ClaimHandler;
+import health.countersign.gateway.x12.X12Settings;
 import health.countersign.gateway.x12.syntax.Envelope.Kind;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +43,29 @@ public final class PayerResponseHandler implements MessageFormatHandler {
 
     public static final String NAME = "x12-payer";
 
-    private final ClaimIntake intake;
+    private final Vertx vertx;
+    private final X12Settings settings;
+    private final Journal journal;
+    private final InstantSource clock;
+    private final JournalSubmitter submitter;
+    private final CheckDelivery checkDelivery;
     private final ResponseRecorder recorder;
 
-    public PayerResponseHandler(ClaimIntake intake, MemberServiceConnection service) {
-        this.intake = intake;
-        this.recorder = new ResponseRecorder(intake, service);
+    public PayerResponseHandler(
+            Vertx vertx,
+            OrganizationId self,
+            X12Settings settings,
+            Journal journal,
+            InstantSource clock,
+            MemberServiceConnection service) {
+        this.vertx = vertx;
+        this.settings = settings;
+        this.journal = journal;
+        this.clock = clock;
+        this.submitter = new JournalSubmitter(vertx, journal, clock);
+        CheckClient checks = new CheckClient(service);
+        this.checkDelivery = new CheckDelivery(vertx, settings, journal, checks);
+        this.recorder = new ResponseRecorder(self, journal, checks, service);
     }
 
     /** The result of submitting a file. */
@@ -67,11 +90,11 @@ public final class PayerResponseHandler implements MessageFormatHandler {
         return PayerFile.KINDS.stream().map(Kind::set).anyMatch(setType::equals);
     }
 
-    /** Stores a file like {@link ClaimIntake#store}. Fails with an {@link X12Exception} if it is not X12. */
+    /** Stores a file like {@link JournalSubmitter#submit}. Fails with an {@link X12Exception} if it is not X12. */
     Future<Report> submit(Buffer sent, Duration wait, Optional<String> sender) {
-        return intake.vertx()
-                .executeBlocking(() -> PayerFile.read(sent, intake.settings()), false)
-                .compose(file -> intake.store(NAME, file.allMessages(), wait, sender)
+        return vertx.executeBlocking(() -> PayerFile.read(sent, settings), false)
+                .compose(file -> submitter
+                        .submit(NAME, file.allMessages(), wait, sender)
                         .map(stored -> new Report(
                                 file.checked().problems(),
                                 file.statuses(stored),
@@ -92,8 +115,7 @@ public final class PayerResponseHandler implements MessageFormatHandler {
     }
 
     private String acknowledgment(PayerFile file, List<JournalEntry> stored) {
-        return file.acknowledgment(
-                stored, intake.settings().timeZone(), intake.clock().instant());
+        return file.acknowledgment(stored, settings.timeZone(), clock.instant());
     }
 
     @Override
@@ -114,7 +136,7 @@ public final class PayerResponseHandler implements MessageFormatHandler {
     @Override
     public ParseResult read(Buffer sent) {
         try {
-            PayerFile file = PayerFile.read(sent, intake.settings());
+            PayerFile file = PayerFile.read(sent, settings);
             return new ParseResult(file.allMessages(), stored -> Buffer.buffer(acknowledgment(file, stored)));
         } catch (X12Exception unreadable) {
             return new ParseResult(
@@ -146,8 +168,7 @@ public final class PayerResponseHandler implements MessageFormatHandler {
 
     @Override
     public Future<List<String>> matchPatients(Buffer content, FhirServer fhir) {
-        return intake.vertx()
-                .executeBlocking(() -> PayerFile.parse(content).items(), false)
+        return vertx.executeBlocking(() -> PayerFile.parse(content).items(), false)
                 .compose(sources -> new RecordedResponseFinder(fhir)
                         .find(sources)
                         .compose(recorded -> SequentialFutures.map(
@@ -173,11 +194,10 @@ public final class PayerResponseHandler implements MessageFormatHandler {
     @Override
     public Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
         if (RemittedCheck.isCheck(message)) {
-            return new CheckDelivery(intake).deliver(message, content, fhir);
+            return checkDelivery.deliver(message, content, fhir);
         }
         PayerResponse source = single(content);
-        return intake.journal()
-                .content(message, true)
+        return journal.content(message, true)
                 .map(original ->
                         original.flatMap(bytes -> uncorrected(bytes, source)).orElse(source))
                 .compose(original -> new RecordedResponseFinder(fhir)
@@ -194,7 +214,7 @@ public final class PayerResponseHandler implements MessageFormatHandler {
 
     private Future<DeliveryResult> record(
             JournalEntry message, PayerResponse source, PayerResponse original, FhirServer fhir) {
-        return new CheckDelivery(intake)
+        return checkDelivery
                 .responseId(original)
                 .compose(id -> patientsPart(source).compose(part -> recorder.record(message, part, id, fhir)));
     }
@@ -218,9 +238,7 @@ public final class PayerResponseHandler implements MessageFormatHandler {
 
     private Future<PayerResponse> patientsPart(PayerResponse source) {
         return source instanceof RemittedClaim claim
-                ? new CheckDelivery(intake)
-                        .isStoredWhole(claim)
-                        .map(whole -> whole ? claim.withoutCheckAmounts() : source)
+                ? checkDelivery.isStoredWhole(claim).map(whole -> whole ? claim.withoutCheckAmounts() : source)
                 : Future.succeededFuture(source);
     }
 }

@@ -1,12 +1,13 @@
 package health.countersign.gateway.x12.payer;
 
+import health.countersign.domain.OrganizationId;
 import health.countersign.gateway.delivery.CheckClient;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MemberServiceConnection;
+import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageState;
-import health.countersign.gateway.x12.ClaimIntake;
 import health.countersign.gateway.x12.ClaimWriter;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import health.countersign.platform.SequentialFutures;
@@ -35,18 +36,22 @@ final class ResponseRecorder {
     /** Leaves time for the journal to store the result of the attempt that prompts the retry. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
-    private final ClaimIntake intake;
+    private final OrganizationId self;
+    private final Journal journal;
+    private final CheckClient checks;
     private final MemberServiceConnection service;
     private final Map<String, Future<Void>> running = new HashMap<>();
 
-    ResponseRecorder(ClaimIntake intake, MemberServiceConnection service) {
-        this.intake = intake;
+    ResponseRecorder(OrganizationId self, Journal journal, CheckClient checks, MemberServiceConnection service) {
+        this.self = self;
+        this.journal = journal;
+        this.checks = checks;
         this.service = service;
     }
 
     /** Returns the claims of the patients that a response can be about. */
     Future<List<PayerClaim>> findClaims(PayerResponse source, FhirServer fhir) {
-        return new ClaimFinder(StatedClaim.of(source), new PayerClaimLoader(intake.self(), service, fhir), fhir).find();
+        return new ClaimFinder(StatedClaim.of(source), new PayerClaimLoader(self, service, fhir), fhir).find();
     }
 
     /**
@@ -71,16 +76,15 @@ final class ResponseRecorder {
             JournalEntry message, PayerResponse source, UUID id, List<PayerClaim> claims, FhirServer fhir) {
         return findPending(message, source, claims)
                 .compose(others -> load(others)
-                        .compose(pending -> intake.checks()
-                                .isEnabled()
-                                .map(allowsParts -> map(source, claims, pending, allowsParts)))
+                        .compose(pending ->
+                                checks.isEnabled().map(allowsParts -> map(source, claims, pending, allowsParts)))
                         .compose(mapped -> new ClaimWriter(fhir)
                                 .put(mapped.response().put("id", id.toString()))
                                 .map(result -> result.withWarnings(mapped.warnings())))
                         .andThen(ended -> {
                             // A held message is news only once. Otherwise two of them would prompt each other forever.
                             if (ended.succeeded() || message.state() == MessageState.QUEUED) {
-                                intake.journal().retrySoon(others, RETRY_DELAY);
+                                journal.retrySoon(others, RETRY_DELAY);
                             }
                         }));
     }
@@ -94,8 +98,7 @@ final class ResponseRecorder {
                 .filter(key -> !key.isEmpty())
                 .distinct()
                 .toList();
-        return intake.journal()
-                .findPending(keys, MAX_PENDING)
+        return journal.findPending(keys, MAX_PENDING)
                 .map(found -> found.stream()
                         .filter(other -> other.format().equals(message.format())
                                 && !other.id().equals(message.id())
@@ -109,8 +112,7 @@ final class ResponseRecorder {
         PendingResponses pending = new PendingResponses(new ArrayList<>(), new ArrayList<>());
         return SequentialFutures.each(
                         messages,
-                        message -> intake.journal()
-                                .content(message)
+                        message -> journal.content(message)
                                 .map(content -> content.map(PayerResponseHandler::single))
                                 .onSuccess(parsed -> parsed.ifPresent(response -> {
                                     pending.all().add(response);
