@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  */
 public class DelayedPollConsumer<K, V> extends KafkaConsumer<K, V> {
     /**
-     * The timeout of a second fetch in each poll. Kafka's client sent the first one before the delay, so it has only the
-     * earliest record that arrived since. The second fetch gets the others.
+     * The timeout of a second fetch in each poll. Kafka's client sent the first one before the delay, so it has only
+     * the earliest record that arrived since. The second fetch gets the others.
      */
     private static final Duration FOLLOW_UP_TIMEOUT = Duration.ofMillis(5);
 

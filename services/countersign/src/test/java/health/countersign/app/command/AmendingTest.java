@@ -48,7 +48,8 @@ class AmendingTest {
 
     @BeforeEach
     void initConsortium() throws IOException {
-        run("consortium init @data --services https://{organization}.example").is(ExitCode.OK);
+        run("consortium init @data --lanes 4 --services https://{organization}.example")
+                .is(ExitCode.OK);
         founded = ConsortiumFile.read(root.resolve("data/consortium.json"), Ed25519.preferred());
         service = new FakeMemberService(founded);
         try (Stream<Path> all = Files.walk(root.resolve("data/organizations"))) {

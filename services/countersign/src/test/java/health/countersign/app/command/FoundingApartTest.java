@@ -246,7 +246,8 @@ class FoundingApartTest {
                         .text())
                 .contains("with 3 lanes ");
         run("draft", defaultTerms, member("ward"), "--lanes", "0").is(ExitCode.USAGE, "a number from 1 to 256");
-        run("draft", customTerms, member("ward"), "--lanes", "3").is(ExitCode.USAGE, "--lanes requires --id");
+        run("draft", customTerms, member("ward"), "--lanes", "3")
+                .is(ExitCode.USAGE, "--lanes cannot be used with --consortium");
         run("draft", customTerms).is(ExitCode.USAGE, "the member file of founder ward is missing");
         run("draft", customTerms, member("ward"), member("desk"))
                 .is(ExitCode.USAGE, "the agreement has no founder desk");

@@ -255,8 +255,7 @@ public final class RemittanceFolderWriter {
 
     private Future<Void> publish(
             String name, Supplier<Map<String, String>> files, List<String> keys, Map<String, String> notes) {
-        return vertx
-                .executeBlocking(() -> FileResponses.of(files.get(), Stream.empty()), false)
+        return vertx.executeBlocking(() -> FileResponses.of(files.get(), Stream.empty()), false)
                 .compose(built -> outbox.write(name, built, keys, notes));
     }
 }

@@ -3,7 +3,6 @@ package health.countersign.app.command.consortium;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
-import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.founding.AgreementFormatter;
 import health.countersign.consortium.founding.FoundingDraftFile;
 import health.countersign.consortium.founding.LedgerNetwork;
@@ -55,12 +54,8 @@ final class DraftFoundingFileCommand extends ConsortiumWriteCommandBase {
             description = "File with a custom agreement, to use instead of --id and the default terms.")
     private Path agreement;
 
-    @Option(
-            names = "--lanes",
-            paramLabel = "N",
-            description = "With --id, the number of lanes, which cannot be changed later. Plan one for every 50 members"
-                    + " that you expect. Default: one for every 50 founders.")
-    private Integer lanes;
+    @Mixin
+    private LanesOption lanes;
 
     @Mixin
     private LedgerChainOption chainOption;
@@ -73,10 +68,6 @@ final class DraftFoundingFileCommand extends ConsortiumWriteCommandBase {
         if ((id == null) == (agreement == null)) {
             throw CommandFailure.usage(
                     "specify either --id to use the default terms, or --consortium with a custom agreement");
-        }
-        if (lanes != null && (id == null || lanes < 1 || lanes > AgreementFileReader.MAX_LANES)) {
-            throw CommandFailure.usage(
-                    "--lanes requires --id, and a number from 1 to " + AgreementFileReader.MAX_LANES);
         }
         Ed25519 ed25519 = Ed25519.preferred();
         List<MemberFile> members =
@@ -119,11 +110,7 @@ final class DraftFoundingFileCommand extends ConsortiumWriteCommandBase {
     private FoundingTerms terms(List<MemberFile> members, UnaryOperator<String> ledgerName) {
         List<PlannedFoundingMember> founders =
                 members.stream().map(MemberFile::founder).toList();
-        if (id == null) {
-            return AgreementFileReader.read(agreement);
-        }
-        FoundingTerms defaults = FoundingTerms.withDefaults(id, founders, ledgerName.apply(id));
-        return lanes == null ? defaults : defaults.withLanes(lanes);
+        return lanes.terms(agreement, () -> FoundingTerms.withDefaults(id, founders, ledgerName.apply(id)));
     }
 
     /** Warns on standard error if a draft names no Tendermint chain. */

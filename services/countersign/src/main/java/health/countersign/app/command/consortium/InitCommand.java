@@ -5,7 +5,6 @@ import health.countersign.app.console.ExitCode;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.keys.FoundingTerms;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,6 +42,9 @@ final class InitCommand extends ConsortiumWriteCommandBase {
                     + "lanes and ledger). Default: two hospitals, a clinic, a billing office and an insurer.")
     private Path agreement;
 
+    @Mixin
+    private LanesOption lanes;
+
     @Option(
             names = "--services",
             paramLabel = "URL",
@@ -60,7 +62,7 @@ final class InitCommand extends ConsortiumWriteCommandBase {
 
     @Override
     int execute(Console console) throws IOException {
-        FoundingTerms founders = agreement == null ? FoundingTerms.localExample() : AgreementFileReader.read(agreement);
+        FoundingTerms founders = lanes.terms(agreement, FoundingTerms::localExample);
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
         ProgramPorts localPorts = settings.ports(ConsortiumSettingsWriter.size(files, founders));
         ProgramPorts ports = services == null ? localPorts : localPorts.servicesAt(services);
