@@ -73,7 +73,7 @@ class WorkBudgetIT {
                 new LoadClient(session.clients(), 2_048).open(AUTHOR).await();
 
         assertWithin(
-                budget(1, 1, 1, 1, 1, 1),
+                budget(45, 560, 32, 42, 55, 16),
                 () -> ConsortiumFixtures.add(
                                 session.clients(),
                                 AUTHOR,
@@ -88,7 +88,7 @@ class WorkBudgetIT {
         LoadTestCard card =
                 new LoadClient(session.clients(), 2_048).open(AUTHOR).await();
 
-        assertWithin(budget(2, 2, 2, 2, 2, 2), () -> postBundle(card));
+        assertWithin(budget(55, 900, 36, 55, 520, 16), () -> postBundle(card));
     }
 
     private static Map<WorkKind, Integer> budget(
@@ -123,7 +123,6 @@ class WorkBudgetIT {
                             kind -> assertThat(counts.get(kind)).as(kind.name()).isPositive());
             counts.forEach(
                     (kind, count) -> lowest.merge(kind, Math.round(count - idlePerNano.get(kind) * nanos), Math::min));
-            System.out.println("TMP " + nanos / 1000000 + counts + lowest);
             exceeded.removeIf(kind -> lowest.get(kind) <= budget.get(kind));
         }
         assertThat(exceeded).as("the lowest counts were %s", lowest).isEmpty();
