@@ -70,20 +70,20 @@ abstract class RoundTripContract extends KeyEncryptionContract {
     @Test
     void repeatedQueryRunsAgainOnlyAfterItsTableMayHaveChanged() throws Exception {
         List<String> read = new ArrayList<>();
-        Function<SqlSession, Object> query = session ->
+        Function<SqlSession, List<Boolean>> query = session ->
                 session.listRepeated("SELECT value FROM meta WHERE name = ?", row -> read.add(row.getString(1)), "a");
 
         run(session -> {
             queue(session, "a");
-            query.apply(session);
+            assertThat(query.apply(session)).hasSize(1);
             session.update("DELETE FROM outbox");
-            query.apply(session);
+            assertThat(query.apply(session)).hasSize(1);
             assertThatThrownBy(() -> session.inSavepoint(() -> {
                         session.queueUpdate("UPDATE meta SET value = 'undone' WHERE name = 'a'");
                         throw new IllegalStateException(query.apply(session).toString());
                     }))
                     .isInstanceOf(IllegalStateException.class);
-            query.apply(session);
+            assertThat(query.apply(session)).hasSize(1);
         });
         assertThat(read).containsExactly("a", "undone", "a");
 
