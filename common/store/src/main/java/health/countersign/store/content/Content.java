@@ -99,7 +99,7 @@ public record Content(Bytes seed, String reason, List<Entry> entries, List<Strin
          * Checks that an entry's type or id fits the database columns and their indexes. A review rule would not be
          * enough: a change can be committed without this organization's approval, and must then still be stored here.
          */
-        private static String requireStorable(String name) {
+        static String requireStorable(String name) {
             if (name.length() > MAX_NAME) {
                 throw new IllegalArgumentException(
                         "an entry's type or id must have at most %d characters".formatted(MAX_NAME));

@@ -12,6 +12,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -87,7 +88,7 @@ public record RedactedContent(List<Part> parts) {
     /**
      * Parses the result of {@link #bytes}.
      *
-     * @throws MalformedException if the plaintext has another structure, or exceeds the limits of a change
+     * @throws MalformedException if the plaintext has another structure, or breaks the rules for entries
      */
     public static RedactedContent of(byte[] plain) {
         try (DataInputStream in =
@@ -108,7 +109,10 @@ public record RedactedContent(List<Part> parts) {
                 parts.add(new Part(entry, leaves));
             }
             require(in.read() < 0);
-            return new RedactedContent(parts);
+            RedactedContent content = new RedactedContent(parts);
+            Collection<Content.Entry> entries = content.entries().values();
+            require(entries.stream().map(Content.Entry::name).distinct().count() == entries.size());
+            return content;
         } catch (IOException e) {
             throw malformed();
         }
@@ -116,8 +120,14 @@ public record RedactedContent(List<Part> parts) {
 
     private static Content.Entry entry(Bytes body) {
         JsonNode resource = FhirJsonCodec.read(body.array());
-        return new Content.Entry(
-                resource.path("resourceType").asText(), resource.path("id").asText(), body);
+        try {
+            return new Content.Entry(
+                    Content.Entry.requireStorable(resource.path("resourceType").asText()),
+                    Content.Entry.requireStorable(resource.path("id").asText()),
+                    body);
+        } catch (IllegalArgumentException unstorable) {
+            throw malformed();
+        }
     }
 
     private static Bytes read(DataInputStream in, int length) throws IOException {
