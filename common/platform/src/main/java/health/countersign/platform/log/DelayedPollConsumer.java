@@ -77,10 +77,10 @@ public class DelayedPollConsumer<K, V> extends KafkaConsumer<K, V> {
             failure = null;
             throw before;
         }
-        if (!timeout.isZero()) {
-            pauseUntil(Math.min(nextPollNanos, System.nanoTime() + timeout.toNanos()));
-        }
-        ConsumerRecords<K, V> first = fetch(timeout);
+        long now = System.nanoTime();
+        long pause = Math.min(Math.max(0, nextPollNanos - now), timeout.toNanos());
+        pauseUntil(now + pause);
+        ConsumerRecords<K, V> first = fetch(timeout.minusNanos(pause));
         if (first.isEmpty()) {
             return first;
         }

@@ -43,7 +43,9 @@ final class CommitScheduler {
         if (urgent || Math.min(context.currentSystemTimeMs(), appended) - lastCommit >= MIN_INTERVAL_MILLIS) {
             commit();
         } else if (scheduled.isEmpty()) {
-            scheduled = Optional.of(context.schedule(maxDelay, PunctuationType.WALL_CLOCK_TIME, due -> commit()));
+            // A timer can be late by one poll. Each of them therefore gets half of the delay.
+            Duration delay = Duration.ofMillis(Math.max(1, maxDelay.toMillis() / 2));
+            scheduled = Optional.of(context.schedule(delay, PunctuationType.WALL_CLOCK_TIME, due -> commit()));
         }
     }
 

@@ -52,17 +52,12 @@ public record StreamsSettings(
     }
 
     /**
-     * Returns a copy with at most one thread for each lane, and for every two processors. Each thread has its own Kafka
+     * Returns a copy with at most one thread for each lane, and for each processor. Each thread has its own Kafka
      * clients, and only the lanes of one thread share their requests and transactions.
      */
     public StreamsSettings limitThreads(int lanes, int processors) {
         return new StreamsSettings(
-                directory,
-                application,
-                Math.min(threads, Math.min(lanes, Math.max(1, processors / 2))),
-                standbys,
-                commit,
-                session);
+                directory, application, Math.min(threads, Math.min(lanes, processors)), standbys, commit, session);
     }
 
     /** Returns the Kafka Streams configuration for the given cluster. */
@@ -85,9 +80,9 @@ public record StreamsSettings(
         // Set the size of the state store cache. The cache merges repeated updates of a key into one write per commit.
         // It does not delay published events.
         properties.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, CACHE_BYTES);
-        // Let each poll block for up to one commit interval, to avoid frequent empty polls. Records are not delayed,
-        // because a poll returns as soon as one arrives. At worst, a blocked poll delays the next Kafka commit.
-        properties.put(StreamsConfig.POLL_MS_CONFIG, commit.toMillis());
+        // Let each poll block for up to half the commit delay, to avoid frequent empty polls. Records are not
+        // delayed, because a poll returns as soon as one arrives. At worst, a blocked poll delays a Kafka commit.
+        properties.put(StreamsConfig.POLL_MS_CONFIG, Math.max(1, commit.toMillis() / 2));
         // Process the records of all input topics in order of append time, but do not wait for a topic that has no new
         // records on the broker.
         properties.put(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, 0L);

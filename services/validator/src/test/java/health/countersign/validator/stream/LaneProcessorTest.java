@@ -103,7 +103,7 @@ class LaneProcessorTest {
         assertThat(List.of(
                         four.limitThreads(1, 16),
                         four.limitThreads(8, 1),
-                        four.limitThreads(8, 4),
+                        four.limitThreads(8, 2),
                         four.limitThreads(8, 16)))
                 .extracting(StreamsSettings::threads)
                 .containsExactly(1, 1, 2, 4);
