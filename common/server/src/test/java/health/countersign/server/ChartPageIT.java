@@ -249,19 +249,19 @@ class ChartPageIT extends MemberApiTestBase {
         String card = crowdedCard();
         navigate("card=" + card);
         Locator procedures = summary("Procedures");
-        assertThat(procedures).not().containsText("Suture 1:");
+        assertThat(procedures).not().containsText("Suture 1x");
 
-        procedures.getByRole(AriaRole.SEARCHBOX).fill("suture 1:");
+        procedures.getByRole(AriaRole.SEARCHBOX).fill("suture 1x");
         assertThat(procedures.getByRole(AriaRole.STATUS)).hasText("2 of 15 match, 13 hidden");
         commit(card, List.of(procedure(21)));
 
         assertThat(procedures.getByRole(AriaRole.STATUS)).hasText("3 of 16 match, 13 hidden");
         assertThat(procedures.getByRole(AriaRole.SEARCHBOX)).isFocused();
         assertThat(procedures.getByRole(AriaRole.LISTITEM)).hasCount(3);
-        assertThat(procedures.getByText("Suture 15:")).isHidden();
+        assertThat(procedures.getByText("Suture 15x")).isHidden();
         assertAccessible(Chromium.WIDE);
         page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-        assertThat(procedures.getByText("Suture 15:")).isVisible();
+        assertThat(procedures.getByText("Suture 15x")).isVisible();
     }
 
     @Test
@@ -414,7 +414,7 @@ class ChartPageIT extends MemberApiTestBase {
     }
 
     private JsonObject procedure(int day) {
-        return entry("Procedure", "procedure-" + day, "Suture " + day + ": hand")
+        return entry("Procedure", "procedure-" + day, "Suture " + day + "x hand")
                 .put("status", "completed")
                 .put("performedDateTime", "2026-11-%02d".formatted(day));
     }
