@@ -9,10 +9,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.function.Uncheck;
 
 /** One Countersign program that runs as a child process. */
 public final class ProgramProcess {
@@ -40,6 +42,7 @@ public final class ProgramProcess {
     private final URI management;
     private volatile DetachedProcess process;
     private boolean stopped;
+    private Path metricsFile;
 
     private ProgramProcess(ProcessSpec spec, URI management) {
         this.spec = spec;
@@ -116,7 +119,7 @@ public final class ProgramProcess {
             throw new IllegalStateException("cannot restart " + name() + ": it was stopped permanently");
         }
         process = DetachedProcess.start(spec);
-        new MetricsAddress(process.pid(), management.resolve("/metrics")).write(spec.directory(), name());
+        metricsFile = new MetricsAddress(process.pid(), management.resolve("/metrics")).write(spec.directory(), name());
     }
 
     /** Waits until the program reports that it is ready. */
@@ -147,6 +150,7 @@ public final class ProgramProcess {
     public void stop() {
         synchronized (this) {
             stopped = true;
+            Uncheck.run(() -> Files.deleteIfExists(metricsFile));
         }
         process.terminate(STOP_TIMEOUT);
     }

@@ -75,7 +75,11 @@ final class ClusterDemo {
         ProgramPorts ports = LocalPorts.anyFree();
         Runnable amend = FirstAmendmentSubmitter.ifNew(files, console::note);
         ClusterConsortiumProvisioner consortium = ClusterConsortiumProvisioner.prepare(
-                cluster, files, FoundingTerms.localExample(), ports, step -> console.note("prepared " + step));
+                cluster,
+                files,
+                FoundingTerms.localExample().withLanes(2),
+                ports,
+                step -> console.note("prepared " + step));
         programs.start(consortium.folder(), ports, program -> console.note("started " + program));
         console.line("%d programs are running, each in its own process; logs in %s"
                 .formatted(programs.running().size(), files.log().getParent()));

@@ -10,6 +10,7 @@ import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.lab.demo.DemoClientSession;
 import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
+import health.countersign.processes.LongRunning;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -28,8 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Guards the work that five organizations do for one change and for one Bundle. If a feature needs more, raise its
- * budget deliberately. The work of the periodic tasks is subtracted, so the result does not depend on speed.
+ * budget deliberately. The work of the periodic tasks is subtracted, but the test must run alone, because an
+ * overloaded machine splits the groups of writes.
  */
+@LongRunning
 class WorkBudgetIT {
 
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");

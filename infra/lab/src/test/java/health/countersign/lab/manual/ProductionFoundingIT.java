@@ -155,7 +155,7 @@ class ProductionFoundingIT {
     }
 
     private void signAndFinish(OperatorMachine drafter) {
-        String draft = drafter.run(FOUNDING.block("founding-draft"));
+        String draft = drafter.replace("--id valley", "--id valley --lanes 4").run(FOUNDING.block("founding-draft"));
         assertThat(draft).contains("commits nothing while any node is down").doesNotContain("warning");
         founders.forEach(founder -> founder.set("FINGERPRINT", find(FINGERPRINT, draft)));
         assertThat(drafter.run(FOUNDING.block("founding-review") + " || true")).contains(find(FINGERPRINT, draft));

@@ -282,6 +282,8 @@ class FoundingApartTest {
                 "draft",
                 "--id",
                 "valley",
+                "--lanes",
+                "4",
                 "--out",
                 out,
                 FOUNDERS.stream().map(this::member).toArray());
