@@ -112,8 +112,8 @@ public final class LaneStateMachine {
         this.table = table;
         this.laneId = consortium.lanes().get(laneVerifier.lane());
         ChangeStateStore changes = new ChangeStateStore(table, laneVerifier);
-        PendingChangeIndex waitIndex = new PendingChangeIndex(table);
         CommittedLane ledger = new CommittedLane(table, changes, laneVerifier, laneVerifier.lane(), laneId);
+        PendingChangeIndex waitIndex = new PendingChangeIndex(table, ledger);
         EpochTransactionRules epochContext = epochs.at(ledger.version());
         Components restored = new Components(
                 epochContext,
@@ -320,6 +320,15 @@ public final class LaneStateMachine {
     /** Returns the number of endorsed changes that are waiting to be committed. */
     public int waiting() {
         return components.waiting().endorsed();
+    }
+
+    /** Returns whether a change is undecided and still lacks approvals. */
+    public boolean isUnderReview(ChangeId id) {
+        return components
+                .changes()
+                .open(id)
+                .filter(change -> change.endorsed().isEmpty())
+                .isPresent();
     }
 
     /** Returns the earliest deadline among the proposals that have no quorum yet. */

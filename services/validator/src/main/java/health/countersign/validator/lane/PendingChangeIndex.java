@@ -3,6 +3,7 @@ package health.countersign.validator.lane;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
+import health.countersign.domain.LaneState;
 import health.countersign.domain.Touch;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,17 +26,19 @@ import java.util.TreeSet;
 final class PendingChangeIndex {
     private static final String QUEUE = "queue|";
     private static final String DUE = "due|";
-    private static final String CLAIM = "claim|";
+
     private static final String NEEDED = "needed|";
 
     private final LaneStateKeyValueStore table;
     private final ChangeIdMultimap lists;
+    private final PendingTouchIndex touches;
     private final NavigableMap<Long, ChangeId> queue = new TreeMap<>();
     private final NavigableMap<Long, Set<ChangeId>> due = new TreeMap<>();
 
-    PendingChangeIndex(LaneStateKeyValueStore table) {
+    PendingChangeIndex(LaneStateKeyValueStore table, LaneState lane) {
         this.table = table;
         this.lists = new ChangeIdMultimap(table);
+        this.touches = new PendingTouchIndex(table, lists, () -> lane.version() > 1);
         table.scan(QUEUE, (key, id) -> queue.put(number(key, QUEUE), new ChangeId((String) id)));
         table.scan(DUE, (key, id) -> dueAt(number(key, DUE)).add(new ChangeId((String) id)));
     }
@@ -51,7 +54,7 @@ final class PendingChangeIndex {
         if (change.endorsed().isEmpty() && dueAt(millis).add(change.id())) {
             table.put(dueKey(millis, change.id()), change.id().hex());
         }
-        header.touches().forEach(touch -> lists.add(claim(header.card(), touch), change.id()));
+        touches.add(change);
         unmet.forEach(need -> lists.add(NEEDED + need, change.id()));
     }
 
@@ -115,7 +118,7 @@ final class PendingChangeIndex {
             queue.remove(order);
             table.remove(QUEUE + padded(order));
         });
-        header.touches().forEach(touch -> lists.remove(claim(header.card(), touch), change.id()));
+        touches.remove(change);
         header.dependencies().forEach(need -> lists.remove(NEEDED + need, change.id()));
     }
 
@@ -151,7 +154,7 @@ final class PendingChangeIndex {
      * same item on the card.
      */
     List<ChangeId> claimants(CardId card, Touch touch) {
-        return lists.of(claim(card, touch));
+        return touches.find(card, touch);
     }
 
     /** Returns the pending changes that depend on the given one. */
@@ -175,10 +178,6 @@ final class PendingChangeIndex {
 
     private Set<ChangeId> dueAt(long millis) {
         return due.computeIfAbsent(millis, key -> new TreeSet<>());
-    }
-
-    private static String claim(CardId card, Touch touch) {
-        return CLAIM + CommittedLane.onBase(card, touch);
     }
 
     private static String dueKey(long millis, ChangeId id) {

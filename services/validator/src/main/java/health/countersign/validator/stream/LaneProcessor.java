@@ -3,6 +3,7 @@ package health.countersign.validator.stream;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.BatchDrafted;
+import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Event.TimeAsked;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.LaneState;
@@ -63,6 +64,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     private Optional<Cancellable> nextDraft = Optional.empty();
     private long lastDraft;
     private CommitScheduler commits;
+    private BatchLinger linger;
     private long lastAnswer;
 
     LaneProcessor(
@@ -93,6 +95,7 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
         machine = new LaneStateMachine(consortium, verifier, table, ledger.apply(lane), epochs);
         lastDraft = 0;
         commits = new CommitScheduler(context);
+        linger = new BatchLinger();
         lastAnswer = context.currentSystemTimeMs();
         ticking = Optional.empty();
         nextDraft = Optional.empty();
@@ -138,6 +141,9 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
             if (!topic.accepts(event) || !new TopicLane(topic, lane).accepts(event)) {
                 sendToDeadLetters(record.withValue(EventCodec.encode(List.of(event))), "event-misplaced", metadata);
                 continue;
+            }
+            if (event instanceof ProposalSubmitted submitted) {
+                linger.onProposal(submitted.proposal(), context.currentSystemTimeMs());
             }
             LaneEventResult output =
                     machine.process(event, EventTimeAndPosition.of(appended, sent, metadata.offset(), i));
@@ -188,18 +194,19 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
     }
 
     /**
-     * Builds the next batch if possible. If the minimum interval since the last batch has not yet elapsed, schedules
-     * another attempt for the end of that interval.
+     * Builds the next batch if possible. If the batch must wait, schedules another attempt for the end of the wait.
      */
     private void draft(long timestamp) {
-        long wait = lastDraft + pace.pauseMillis(machine.setbacks()) - context.currentSystemTimeMs();
+        long wait = machine.mayDraft() ? millisUntilDraft(context.currentSystemTimeMs()) : 0;
         if (machine.mayDraft() && wait <= 0) {
+            cancelScheduledDraft();
+            linger.reset();
             LaneEventResult output = machine.draft(pace.maxChanges());
             if (!output.events().isEmpty()) {
                 lastDraft = context.currentSystemTimeMs();
             }
             emit(output, timestamp);
-            if (machine.awaitsLedger() && nextDraft.isEmpty()) {
+            if (machine.awaitsLedger()) {
                 scheduleDraft(LEDGER_RETRY_DELAY);
             }
         } else if (machine.mayDraft() && nextDraft.isEmpty()) {
@@ -208,10 +215,22 @@ final class LaneProcessor implements Processor<byte[], byte[], byte[], byte[]> {
         metrics.waiting(lane, machine.waiting());
     }
 
+    private long millisUntilDraft(long now) {
+        long pause = lastDraft + pace.pauseMillis(machine.setbacks()) - now;
+        boolean hasRoom =
+                machine.waiting() > 0 && machine.waiting() < Math.min(pace.maxChanges(), BatchLinger.ENOUGH_CHANGES);
+        boolean due = pause <= 0 && hasRoom && machine.inFlight().isEmpty() && !machine.awaitsLedger();
+        return due ? linger.remainingMillis(machine::isUnderReview, now) : pause;
+    }
+
+    private void cancelScheduledDraft() {
+        nextDraft.ifPresent(Cancellable::cancel);
+        nextDraft = Optional.empty();
+    }
+
     private void scheduleDraft(Duration wait) {
         nextDraft = Optional.of(context.schedule(wait, PunctuationType.WALL_CLOCK_TIME, wallClock -> {
-            nextDraft.ifPresent(Cancellable::cancel);
-            nextDraft = Optional.empty();
+            cancelScheduledDraft();
             draft(wallClock);
         }));
     }

@@ -9,6 +9,8 @@ import health.countersign.domain.Event.ApprovalGiven;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
 import health.countersign.ledger.EpochRegistry;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.Topic;
@@ -18,9 +20,11 @@ import health.countersign.validator.MemberSigningFixture;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.processor.api.MockProcessorContext;
@@ -97,6 +101,57 @@ class LaneProcessorTest {
     }
 
     @Test
+    void batchWaitsUntilALargeChangeIsApproved() {
+        MockProcessorContext<byte[], byte[]> context = begin();
+        Proposal large = propose(context, 1, BatchLinger.MIN_TOUCHES);
+        endorse(context, 2);
+        assertThat(context.forwarded(LaneTopology.BATCHES)).isEmpty();
+
+        approve(context, large);
+
+        assertThat(context.forwarded(LaneTopology.BATCHES)).hasSize(1);
+    }
+
+    @Test
+    void batchWithEnoughChangesStopsWaiting() {
+        MockProcessorContext<byte[], byte[]> context = begin();
+        propose(context, 0, BatchLinger.MIN_TOUCHES);
+
+        IntStream.rangeClosed(1, BatchLinger.ENOUGH_CHANGES).forEach(card -> endorse(context, card));
+
+        assertThat(context.forwarded(LaneTopology.BATCHES)).hasSize(1);
+    }
+
+    @Test
+    void batchDoesNotWaitForASmallChange() {
+        MockProcessorContext<byte[], byte[]> context = begin();
+        propose(context, 1, BatchLinger.MIN_TOUCHES - 1);
+
+        endorse(context, 2);
+
+        assertThat(context.forwarded(LaneTopology.BATCHES)).hasSize(1);
+    }
+
+    @Test
+    void furtherLargeChangesDoNotExtendTheLongestWait() {
+        MockProcessorContext<byte[], byte[]> context = begin();
+        propose(context, 1, BatchLinger.MIN_TOUCHES);
+        endorse(context, 2);
+        var timer = context.scheduledPunctuators()
+                .get(context.scheduledPunctuators().size() - 1);
+        long end = START.toEpochMilli() + BatchLinger.MAX_MILLIS;
+        context.setCurrentSystemTimeMs(end - 1);
+        propose(context, 3, BatchLinger.MIN_TOUCHES);
+        assertThat(context.forwarded(LaneTopology.BATCHES)).isEmpty();
+
+        context.setCurrentSystemTimeMs(end);
+        timer.getPunctuator().punctuate(end);
+
+        assertThat(timer.getInterval()).hasMillis(BatchLinger.MAX_MILLIS);
+        assertThat(context.forwarded(LaneTopology.BATCHES)).hasSize(1);
+    }
+
+    @Test
     void threadsAreLimitedByLanesAndProcessors() {
         StreamsSettings four = Settings.of(StreamsSettings.class, Map.of("directory", directory.toString()));
 
@@ -123,9 +178,24 @@ class LaneProcessorTest {
     }
 
     private void endorse(MockProcessorContext<byte[], byte[]> context, int card) {
+        approve(context, propose(context, card, 2));
+    }
+
+    private Proposal propose(MockProcessorContext<byte[], byte[]> context, int number, int size) {
+        CardId card = new CardId("00000000-0000-4000-8000-%012d".formatted(number));
+        Instant deadline = START.plusSeconds(600);
+        List<Touch> touches =
+                new ArrayList<>(members.opening(card, deadline).header().touches());
+        while (touches.size() < size) {
+            touches.add(MemberSigningFixture.touch(card, "entry " + touches.size(), null));
+        }
         Proposal opening =
-                members.opening(new CardId("00000000-0000-4000-8000-%012d".formatted(card)), START.plusSeconds(600));
+                members.proposal(MemberSigningFixture.NORTH, card, Section.IDENTITY, touches, List.of(), deadline);
         send(context, Topic.PROPOSALS, new ProposalSubmitted(opening, Bytes.of(new byte[1]), List.of()));
+        return opening;
+    }
+
+    private void approve(MockProcessorContext<byte[], byte[]> context, Proposal opening) {
         for (var member : List.of(MemberSigningFixture.SOUTH, MemberSigningFixture.INSURER)) {
             send(context, Topic.ANSWERS, new ApprovalGiven(members.approve(member, opening)));
         }
