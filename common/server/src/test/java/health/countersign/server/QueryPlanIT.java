@@ -41,6 +41,8 @@ class QueryPlanIT extends MemberApiTestBase {
             // Work in progress, whose rows are deleted when it is done.
             "outbox",
             "pending_touches",
+            "pragma_table_info",
+            "sqlite_master",
             "repeats",
             "loose_files",
             "restriction_checks",

@@ -18,6 +18,12 @@ final class SqliteMigrator {
      */
     private static final Map<StorePart, List<String>> CURRENT_HISTORY = new EnumMap<>(StorePart.class);
 
+    /**
+     * The statements that recreate the schema and the history of the first new file, for all later ones. This requires
+     * that the migrations add no rows to an empty store.
+     */
+    private static final Map<StorePart, List<String>> CREATION_SCRIPTS = new EnumMap<>(StorePart.class);
+
     private SqliteMigrator() {}
 
     /**
@@ -30,23 +36,47 @@ final class SqliteMigrator {
         Path lock = readModel.resolveSibling(readModel.getFileName() + ".migration");
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.lock(); // Closing the file channel releases the lock.
-            if (!readHistory(source).equals(CURRENT_HISTORY.get(part))) {
-                Migrations.run(part.migrations(Migrations.SQLITE, source));
-                CURRENT_HISTORY.put(part, readHistory(source));
+            migrate(part, source);
+        } catch (SQLException e) {
+            throw new StoreException("cannot migrate " + readModel + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void migrate(StorePart part, DataSource source) throws SQLException {
+        try (SqlSession session = new SqlSession(source.getConnection())) {
+            boolean empty = !session.exists("SELECT 1 FROM sqlite_master");
+            if (empty && CREATION_SCRIPTS.containsKey(part)) {
+                session.control("BEGIN IMMEDIATE");
+                CREATION_SCRIPTS.get(part).forEach(session::update);
+                session.control("COMMIT");
+            } else if (!readHistory(session).equals(CURRENT_HISTORY.get(part))) {
+                // An empty file has no progress to lose, so all of its migrations share one transaction.
+                Migrations.run(part.migrations(Migrations.SQLITE, source).group(empty));
+                CURRENT_HISTORY.put(part, readHistory(session));
+                if (empty) {
+                    CREATION_SCRIPTS.put(part, readCreationScript(session));
+                }
             }
         }
     }
 
-    private static List<String> readHistory(DataSource source) {
-        try (SqlSession session = new SqlSession(source.getConnection())) {
-            return session.hasTable(Migrations.HISTORY)
-                    ? session.list(
-                            "SELECT json_array(version, description, type, checksum, success) FROM "
-                                    + Migrations.HISTORY + " ORDER BY installed_rank",
-                            row -> row.getString(1))
-                    : List.of();
-        } catch (SQLException e) {
-            throw new StoreException("cannot read the applied migrations: " + e.getMessage(), e);
-        }
+    private static List<String> readHistory(SqlSession session) {
+        return session.hasTable(Migrations.HISTORY)
+                ? session.list(
+                        "SELECT json_array(version, description, type, checksum, success) FROM " + Migrations.HISTORY
+                                + " ORDER BY installed_rank",
+                        row -> row.getString(1))
+                : List.of();
+    }
+
+    private static List<String> readCreationScript(SqlSession session) {
+        List<String> script = session.list(
+                "SELECT sql FROM sqlite_master WHERE name NOT GLOB 'sqlite_*' ORDER BY rowid", row -> row.getString(1));
+        List<String> columns = session.list(
+                "SELECT name FROM pragma_table_info(?)", row -> "quote(" + row.getString(1) + ")", Migrations.HISTORY);
+        script.addAll(session.list(
+                "SELECT concat_ws(', ', " + String.join(", ", columns) + ") FROM " + Migrations.HISTORY,
+                row -> "INSERT INTO " + Migrations.HISTORY + " VALUES (" + row.getString(1) + ")"));
+        return script;
     }
 }

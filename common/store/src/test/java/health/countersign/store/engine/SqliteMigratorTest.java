@@ -1,0 +1,48 @@
+package health.countersign.store.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.sqlite.SQLiteDataSource;
+
+class SqliteMigratorTest {
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @EnumSource
+    void laterFilesEqualTheResultOfTheMigrations(StorePart part) throws Exception {
+        Migrations.run(part.migrations(Migrations.SQLITE, source("expected")));
+
+        for (String name : List.of("first", "second")) {
+            SqliteMigrator.migrate(directory.resolve(name), part, source(name));
+
+            assertThat(describe(name)).isNotEmpty().isEqualTo(describe("expected"));
+            assertThat(part.migrations(Migrations.SQLITE, source(name)).load().migrate().migrationsExecuted)
+                    .isZero();
+        }
+    }
+
+    /** Returns the schema, and the number of rows in each table. */
+    private List<String> describe(String name) throws SQLException {
+        try (SqlSession session = new SqlSession(source(name).getConnection())) {
+            List<String> lines = session.list("SELECT sql FROM sqlite_master ORDER BY name", row -> row.getString(1));
+            for (String table :
+                    session.list("SELECT name FROM sqlite_master WHERE type = 'table'", row -> row.getString(1))) {
+                lines.addAll(session.list("SELECT count(*) FROM " + table, row -> table + ": " + row.getLong(1)));
+            }
+            return lines;
+        }
+    }
+
+    private SQLiteDataSource source(String name) {
+        SQLiteDataSource source = new SQLiteDataSource();
+        source.setUrl("jdbc:sqlite:" + directory.resolve(name));
+        return source;
+    }
+}
