@@ -54,6 +54,17 @@ public record ErasureTable(SqlSession session) {
                 card.value());
     }
 
+    /** Returns whether a section of the card, or this organization's copy of it, has ever been erased. */
+    public boolean affects(CardId card) {
+        return session.oneRepeated(
+                        "SELECT 1 FROM erased_sections WHERE card = ?"
+                                + " UNION ALL SELECT 1 FROM erased_copy_states WHERE card = ?",
+                        row -> true,
+                        card.value(),
+                        card.value())
+                .isPresent();
+    }
+
     /**
      * Returns whether any recorded erasure applies to the content of the change with this header. The change does not
      * have to be stored yet.
@@ -68,7 +79,8 @@ public record ErasureTable(SqlSession session) {
      * with more organizations carries the keys of other sections.
      */
     public boolean cover(Header header, Section section) {
-        return of(header.card()).stream().anyMatch(latest -> latest.section() == section && latest.covers(header));
+        return affects(header.card())
+                && of(header.card()).stream().anyMatch(latest -> latest.section() == section && latest.covers(header));
     }
 
     /**

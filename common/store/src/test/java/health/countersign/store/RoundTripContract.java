@@ -68,6 +68,21 @@ abstract class RoundTripContract extends KeyEncryptionContract {
     }
 
     @Test
+    void insertNewMergesRowsThatAreEqualInTheDatabase() throws Exception {
+        // Java tells unpaired surrogates apart, but UTF-8 cannot encode them.
+        List<Object[]> rows = Stream.of("a", "b", "a", "c\uD800", "c\uD801")
+                .map(key -> new Object[] {key, 1L, 0})
+                .toList();
+
+        List<String> stored = write(session -> {
+            session.insertNew("INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?)", rows);
+            return session.list("SELECT key FROM resource_keys ORDER BY key", row -> row.getString(1));
+        });
+
+        assertThat(stored).containsExactly("a", "b", "c?");
+    }
+
+    @Test
     void repeatedQueryRunsAgainOnlyAfterItsTableMayHaveChanged() throws Exception {
         List<String> read = new ArrayList<>();
         Function<SqlSession, List<Boolean>> query = session ->

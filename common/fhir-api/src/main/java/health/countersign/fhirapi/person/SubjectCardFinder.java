@@ -107,9 +107,14 @@ public final class SubjectCardFinder {
      * out if its demographics conflict with those of the given Patient.
      */
     public List<Candidate> sharingIdentifier(JsonNode patient) {
+        return sharingIdentifier(patient, any -> true);
+    }
+
+    /** Works like {@link #sharingIdentifier(JsonNode)}, but reads only the cards that match the filter. */
+    public List<Candidate> sharingIdentifier(JsonNode patient, Predicate<CardId> cards) {
         return identifiers(patient.path("identifier"))
                 .filter(identifier -> !identifier.startsWith("|"))
-                .flatMap(this::findVersions)
+                .flatMap(identifier -> findVersions(identifier, cards))
                 .distinct()
                 .map(this::candidate)
                 .filter(candidate -> PatientIdentityComparator.compare(patient, candidate.patient())
@@ -145,15 +150,15 @@ public final class SubjectCardFinder {
     }
 
     private List<Candidate> findStored(String identifier) {
-        return findVersions(identifier).map(this::candidate).toList();
+        return findVersions(identifier, any -> true).map(this::candidate).toList();
     }
 
-    private Stream<CurrentResourceVersion> findVersions(String identifier) {
+    private Stream<CurrentResourceVersion> findVersions(String identifier, Predicate<CardId> cards) {
         if (isPlaceholder(identifier)) {
             return Stream.empty();
         }
         return resources.findByIdentifier(PATIENT, identifier).stream()
-                .filter(patient -> !resources.isReadOnly(patient.card()));
+                .filter(patient -> cards.test(patient.card()) && !resources.isReadOnly(patient.card()));
     }
 
     private Candidate candidate(CurrentResourceVersion patient) {

@@ -243,7 +243,7 @@ final class StoredResourceMatcher {
     private Optional<CurrentResourceVersion> findLegacy(
             CardId card, SourceResourceIdentity source, EntryPlanState entryPlan) {
         String type = entryPlan.entry.type();
-        return source.sent().isEmpty()
+        return source.sent().isEmpty() || resources.isEmpty(card)
                 ? Optional.empty()
                 : legacyMatchers
                         .computeIfAbsent(key(card, type, ""), key -> new LegacyEntryMatcher(resources, card, type))

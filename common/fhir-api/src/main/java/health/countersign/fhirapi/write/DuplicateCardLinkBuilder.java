@@ -68,7 +68,7 @@ final class DuplicateCardLinkBuilder {
         for (CurrentResourceVersion patient : patients) {
             JsonNode tree = patientCandidates.tree(patient);
             Stream.concat(
-                            patientCandidates.sharingIdentifier(tree).stream()
+                            patientCandidates.sharingIdentifier(tree, card -> !card.equals(patient.card())).stream()
                                     .flatMap(candidate -> candidate.resource().stream()),
                             linked(patient))
                     .filter(other ->
@@ -89,7 +89,8 @@ final class DuplicateCardLinkBuilder {
 
     /** Returns the Patients on other cards that this organization has linked to the given Patient. */
     private Stream<CurrentResourceVersion> linked(CurrentResourceVersion patient) {
-        return resources.versions(patient).get(0).author().equals(self)
+        return !patient.search().of("link").isEmpty()
+                        && resources.versions(patient).get(0).author().equals(self)
                 ? patient.search().of("link").stream()
                         .map(FhirReference::of)
                         .filter(FhirReference::mayReferToAnotherCard)

@@ -42,17 +42,19 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
     public void materialize(Proposal proposal) {
         TouchVersionTable versions = new TouchVersionTable(session);
         materialize(
-                proposal, key -> versions.current(proposal.header().card(), key).equals(Optional.of(proposal.id())));
+                proposal,
+                key -> versions.current(proposal.header().card(), key).equals(Optional.of(proposal.id())),
+                /* justCommitted= */ false);
     }
 
-    /** Works like {@link #materialize(Proposal)} for the card's latest change, whose entries cannot be replaced yet. */
+    /** Works like {@link #materialize(Proposal)} for a change whose commit this write has just stored. */
     public void materializeLatest(Proposal proposal) {
         Set<TouchKey> touched =
                 proposal.header().touches().stream().map(Touch::key).collect(Collectors.toSet());
-        materialize(proposal, touched::contains);
+        materialize(proposal, touched::contains, /* justCommitted= */ true);
     }
 
-    private void materialize(Proposal proposal, Predicate<TouchKey> isCurrent) {
+    private void materialize(Proposal proposal, Predicate<TouchKey> isCurrent, boolean justCommitted) {
         Header header = proposal.header();
         StaleReceivableTable receivables = new StaleReceivableTable(session);
         if (header.section() == Section.IDENTITY || header.handover().isPresent()) {
@@ -63,7 +65,11 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
             return;
         }
         List<EntryKey> entries = keys(header)
-                .map(keys -> commit(proposal, loadEntries(proposal), entry -> isCurrent.test(keys.touch(entry.name()))))
+                .map(keys -> commit(
+                        proposal,
+                        loadEntries(proposal),
+                        entry -> isCurrent.test(keys.touch(entry.name())),
+                        justCommitted))
                 .orElse(List.of());
         if (entries.isEmpty() && header.audience().isPresent()) {
             new WithheldChangeApplier(self, session, now).onWithheld(proposal);
@@ -135,7 +141,8 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
                 .map(SectionKeyTable.SectionKeyRow::keys);
     }
 
-    private List<EntryKey> commit(Proposal proposal, List<EntryKey> entries, Predicate<EntryKey> isCurrent) {
+    private List<EntryKey> commit(
+            Proposal proposal, List<EntryKey> entries, Predicate<EntryKey> isCurrent, boolean justCommitted) {
         CardId card = proposal.header().card();
         List<EntryKey> current = entries.stream()
                 .filter(entry -> !EvidenceEntryCodec.isEvidence(entry.type(), entry.id()))
@@ -151,7 +158,7 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
                     .<IntFunction<SearchIndexEntry>>map(prepared -> prepared::get)
                     .orElseGet(() -> index(proposal)::get);
             new EntryTable(session).commit(card, proposal.id(), current);
-            new FhirIdAndSearchIndex(session, self.id()).putAll(card, proposal.id(), current, index);
+            new FhirIdAndSearchIndex(session, self.id()).putAll(card, proposal.id(), current, index, justCommitted);
             new CheckCommitHandler(session).onPatientEntries(proposal.header(), current);
         }
         return entries;

@@ -237,6 +237,7 @@ public final class LocalMember {
     public boolean isErased(SqlSession session, Header header) {
         return epoch().allows(ProtocolFeature.ERASURE)
                 && header.erasure().isEmpty()
+                && new ErasureTable(session).affects(header.card())
                 && (new ErasureTable(session).cover(header) || new ErasedCopyTable(session).covers(header));
     }
 

@@ -144,7 +144,8 @@ public record LedgerTransactionApplier(
 
     private Optional<VerifiedTransaction> verify(SqlSession session, LaneState state, Transaction tx) {
         // Skip the transaction if another replica that shares the database has already applied it.
-        if (new CommittedChangeTable(session).isApplied(tx.id())) {
+        boolean isNext = tx.parent().orElseThrow().transactionId().equals(state.head());
+        if (!isNext && new CommittedChangeTable(session).isApplied(tx.id())) {
             self.loadEpochs(session);
             return Optional.empty();
         }

@@ -62,10 +62,10 @@ public final class SignedTransactionBackfill {
 
     private Future<Boolean> completePage(int lane, List<LedgerTransactionPosition> page) {
         long next = page.get(page.size() - 1).seq() + 1;
-        return store.read(session -> page.stream()
-                        .map(LedgerTransactionPosition::transaction)
-                        .filter(id -> !new SignedTransactionTable(session).contains(id))
-                        .toList())
+        return store.read(session -> new SignedTransactionTable(session)
+                        .missing(page.stream()
+                                .map(LedgerTransactionPosition::transaction)
+                                .toList()))
                 .compose(missing -> SequentialFutures.each(missing, this::fetch))
                 .compose(v ->
                         store.update(session -> new SignedTransactionTable(session).markCompleteBefore(lane, next)))

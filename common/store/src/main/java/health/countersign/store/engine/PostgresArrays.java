@@ -18,12 +18,13 @@ final class PostgresArrays {
      * Rewrites the {@code INSERT} of one row, so that each placeholder takes an array with a value for every row.
      *
      * @param sql a statement whose {@code VALUES} list has all placeholders, and no parentheses
+     * @param select the keywords that replace {@code VALUES}
      */
-    static String insertFromArrays(String sql) {
+    static String insertFromArrays(String sql, String select) {
         int start = sql.indexOf(VALUES);
         int end = sql.indexOf(')', start);
         String columns = sql.substring(start + VALUES.length(), end).replace("?", "unnest(?)");
-        return sql.substring(0, start) + " SELECT " + columns + sql.substring(end + 1);
+        return sql.substring(0, start) + " " + select + " " + columns + sql.substring(end + 1);
     }
 
     /** Returns one array for each column of the rows. */

@@ -105,6 +105,10 @@ public record PostgresConnections(PostgresSettings settings, Duration maxLockWai
                 Map.of(
                         SEARCH_PATH,
                         settings.schema() + "," + settings.auditSchema(),
+                        // The queries join through indexes. Only estimating a merge join already costs several index
+                        // lookups.
+                        "enable_mergejoin",
+                        "off",
                         "statement_timeout",
                         String.valueOf(timeouts.statement().toMillis()),
                         "lock_timeout",

@@ -166,7 +166,7 @@ public final class PostgresEngine implements DatabaseDialect {
 
     /** Returns whether the last transaction was committed. Retries until the database responds. */
     private boolean wasCommitted(Runnable onUnknown) {
-        LOG.atWarn().log("lost the database connection during a commit; checking whether the commit succeeded");
+        LOG.atWarn().log("the database did not confirm a commit; checking whether the commit succeeded");
         while (!aborted) {
             try {
                 return checkCommitMark();

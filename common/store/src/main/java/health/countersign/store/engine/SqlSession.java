@@ -280,9 +280,22 @@ public final class SqlSession implements AutoCloseable {
         } else if (postgres) {
             chunks(rows, MAX_ARRAY_LENGTH)
                     .forEach(chunk -> queueUpdate(
-                            PostgresArrays.insertFromArrays(sql), PostgresArrays.columns(connection, chunk)));
+                            PostgresArrays.insertFromArrays(sql, "SELECT"), PostgresArrays.columns(connection, chunk)));
         } else {
             updateEach(sql, rows);
+        }
+    }
+
+    /**
+     * Works like {@link #insertAll} for rows whose keys the table cannot contain yet. Equal rows are inserted once.
+     * PostgreSQL then saves an index lookup and a log record for each row, compared with {@code ON CONFLICT}.
+     */
+    public void insertNew(String sql, List<Object[]> rows) {
+        if (postgres && rows.size() > 1) {
+            queueUpdate(
+                    PostgresArrays.insertFromArrays(sql, "SELECT DISTINCT"), PostgresArrays.columns(connection, rows));
+        } else {
+            insertAll(sql + " ON CONFLICT DO NOTHING", rows);
         }
     }
 

@@ -14,7 +14,7 @@ public record StoreMetadata(SqlSession session) {
     }
 
     public void put(String name, Object value) {
-        session.update(
+        session.queueUpdate(
                 "INSERT INTO meta (name, value) VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
                 name,
                 value.toString());

@@ -109,7 +109,14 @@ public record EntryTable(SqlSession session) {
             Section section,
             NavigableMap<Integer, Content.Entry> entries,
             List<Bytes> bodies) {
-        long ord = ord(change);
+        Map.Entry<Long, Boolean> stored = session.one(
+                        "SELECT ord, EXISTS (SELECT 1 FROM entries e WHERE e.ord = p.ord) FROM proposals p"
+                                + " WHERE change_id = ?",
+                        row -> Map.entry(row.getLong(1), row.getBoolean(2)),
+                        change.hex())
+                .orElseThrow();
+        long ord = stored.getKey();
+        boolean hasEntries = stored.getValue();
         List<Object[]> rows = new ArrayList<>();
         for (Map.Entry<Integer, Content.Entry> placed : entries.entrySet()) {
             int position = placed.getKey();
@@ -122,7 +129,7 @@ public record EntryTable(SqlSession session) {
         }
         session.insertAll(
                 "INSERT INTO entries (ord, place, card, section, type, id, body, listed)"
-                        + " VALUES (?, ?, ?, ?, ?, ?, ?, 1) ON CONFLICT DO NOTHING",
+                        + " VALUES (?, ?, ?, ?, ?, ?, ?, 1)" + (hasEntries ? " ON CONFLICT DO NOTHING" : ""),
                 rows);
     }
 

@@ -38,8 +38,8 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
     private static final int BATCH_SIZE = 500;
     private static final String INSERT = "INSERT INTO resources (ord, place, type, name, card, id, height, search,"
             + " everywhere, on_card, edition, tracked) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 1, 1, 1)";
-    private static final String INSERT_KEY =
-            "INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?) ON CONFLICT DO NOTHING";
+    private static final String INSERT_KEY = "INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?)";
+    private static final String UNLESS_PRESENT = " ON CONFLICT DO NOTHING";
 
     /**
      * An entry and the FHIR id that is assigned to it.
@@ -69,15 +69,26 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
 
     /** Indexes an entry that has just become the current version. */
     public void put(CardId card, EntryVersion entry) {
-        putAll(card, entry.change(), List.of(entry.key()), position -> SearchIndexEntry.of(card, entry));
+        putAll(
+                card,
+                entry.change(),
+                List.of(entry.key()),
+                position -> SearchIndexEntry.of(card, entry),
+                /* justCommitted= */ false);
     }
 
     /**
      * Indexes the entries of one change that have just become the current versions.
      *
      * @param indexer returns the index data of the entry at a position of the change
+     * @param justCommitted whether this write has stored the commit, so that no entry of the change is indexed yet
      */
-    public void putAll(CardId card, ChangeId change, List<EntryKey> entries, IntFunction<SearchIndexEntry> indexer) {
+    public void putAll(
+            CardId card,
+            ChangeId change,
+            List<EntryKey> entries,
+            IntFunction<SearchIndexEntry> indexer,
+            boolean justCommitted) {
         Origin origin = session.one(
                         "SELECT p.ord, c.height, p.author FROM changes c JOIN proposals p ON p.change_id = c.change_id"
                                 + " WHERE c.change_id = ?",
@@ -90,19 +101,23 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
                 .orElseThrow();
         Map<EntryKey, SearchIndexEntry> index = new LinkedHashMap<>();
         entries.forEach(entry -> index.put(entry, indexer.apply(entry.position())));
-        boolean inserted = insertIfAllNew(origin, index);
+        boolean inserted =
+                index.size() > 1 && (justCommitted || countRows(origin) == 0) && insertIfAllNew(origin, index);
         PatientSimilarityIndex matches = new PatientSimilarityIndex(session);
         List<Object[]> keys = new ArrayList<>();
         for (EntryKey entry : entries) {
             SearchIndexEntry indexed = index.get(entry);
             if (!inserted) {
-                patient(card, entry).map(CurrentResourceVersion::version).ifPresent(matches::remove);
                 store(origin, entry, indexed);
             }
             indexed.keys().forEach(key -> keys.add(new Object[] {key, origin.ord(), entry.position()}));
             patient(card, entry).ifPresent(matches::add);
         }
-        session.insertAll(INSERT_KEY, keys);
+        if (justCommitted) {
+            session.insertNew(INSERT_KEY, keys);
+        } else {
+            session.insertAll(INSERT_KEY + UNLESS_PRESENT, keys);
+        }
     }
 
     /**
@@ -110,12 +125,10 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
      * Otherwise, it changes nothing, because collisions must be resolved in the order of the entries.
      */
     private boolean insertIfAllNew(Origin origin, Map<EntryKey, SearchIndexEntry> index) {
-        if (index.size() == 1 || countRows(origin) > 0) {
-            return false;
-        }
+
         List<Object[]> rows = new ArrayList<>();
         index.forEach((entry, indexed) -> rows.add(row(origin, entry, preferredName(origin, entry, indexed), indexed)));
-        session.insertAll(INSERT + " ON CONFLICT DO NOTHING", rows);
+        session.insertAll(INSERT + UNLESS_PRESENT, rows);
         boolean complete = countRows(origin) == rows.size();
         if (!complete) {
             session.update("DELETE FROM resources WHERE ord = ?", origin.ord());
@@ -138,9 +151,12 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
     private void store(Origin origin, EntryKey entry, SearchIndexEntry indexed) {
         NameOwner preferred = preferredName(origin, entry, indexed);
         // Most entries are new and get their preferred id, which takes only this one statement.
-        if (insert(INSERT + " ON CONFLICT DO NOTHING", origin, entry, preferred, indexed)) {
+        if (insert(INSERT + UNLESS_PRESENT, origin, entry, preferred, indexed)) {
             return;
         }
+        patient(origin.card(), entry)
+                .map(CurrentResourceVersion::version)
+                .ifPresent(new PatientSimilarityIndex(session)::remove);
         Object[] key = {origin.card().value(), entry.id(), entry.type()};
         NameOwner owner = session.one(NameOwner.SELECT + "WHERE card = ? AND id = ? AND type = ?", NameOwner::row, key)
                 .orElseGet(() -> assignName(entry.type(), preferred));
@@ -299,7 +315,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
             indexed.keys().forEach(key -> keys.add(new Object[] {key, version.ord(), version.place()}));
             rows.add(new Object[] {indexed.globalId(), indexed.search(), version.ord(), version.place()});
         }
-        session.updateEach(INSERT_KEY, keys);
+        session.updateEach(INSERT_KEY + UNLESS_PRESENT, keys);
         session.updateEach(
                 "UPDATE resources SET everywhere = ?, search = ?, on_card = 1, edition = 1 WHERE ord = ? AND place = ?",
                 rows);

@@ -200,10 +200,18 @@ public record ResourceRepository(SqlSession session) {
         return session.list(SELECT + "WHERE r.card = ?", CurrentResourceVersion::row, card.value());
     }
 
+    /** Returns whether a card has no resources, as before its first commit. */
+    public boolean isEmpty(CardId card) {
+        return session.oneRepeated(
+                        "SELECT 1 FROM resources WHERE card = ? ORDER BY id LIMIT 1", row -> true, card.value())
+                .isEmpty();
+    }
+
     /** Returns all entries of one type on a card. */
     public List<CurrentResourceVersion> ofCard(CardId card, String type) {
+        // The subquery hides the type from PostgreSQL, which would otherwise plan the query again for each rare type.
         return session.list(
-                SELECT + "WHERE r.card = ? AND r.type = ?", CurrentResourceVersion::row, card.value(), type);
+                SELECT + "WHERE r.card = ? AND r.type = (SELECT ?)", CurrentResourceVersion::row, card.value(), type);
     }
 
     /** Returns up to {@code limit} cards that have a Claim, in ascending order, starting after the given card. */

@@ -7,6 +7,7 @@ import health.countersign.store.engine.StoreMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Stores this organization's copy of the ledger: the exact bytes of every transaction that it has applied. Releases
@@ -20,8 +21,12 @@ public record SignedTransactionTable(SqlSession session) {
                 body);
     }
 
-    public boolean contains(String transaction) {
-        return session.exists("SELECT 1 FROM signed_transactions WHERE transaction_id = ?", transaction);
+    /** Returns those of the distinct transaction ids whose bytes are not stored, in the given order. */
+    public List<String> missing(List<String> transactions) {
+        Set<String> stored = Set.copyOf(session.listIn(
+                "SELECT transaction_id FROM signed_transactions WHERE transaction_id IN (%s)",
+                row -> row.getString(1), transactions));
+        return transactions.stream().filter(id -> !stored.contains(id)).toList();
     }
 
     public Optional<Bytes> find(String transaction) {

@@ -213,6 +213,7 @@ public record ProposalTable(SqlSession session) {
                 appended.toEpochMilli(),
                 change);
         if (reopened == 1) {
+            new TouchVersionTable(session).removePending(proposal.id());
             session.one("SELECT ord FROM proposals WHERE change_id = ?", row -> row.getLong(1), change)
                     .ifPresent(ord -> new TouchVersionTable(session).addPending(proposal, ord));
         }

@@ -116,12 +116,12 @@ public record TouchVersionTable(SqlSession session) {
                 change.hex());
     }
 
+    /** Records the touches of a change that has no pending ones. */
     void addPending(Proposal proposal, long ord) {
         String card = proposal.header().card().value();
         String change = proposal.id().hex();
         session.insertAll(
-                "INSERT INTO pending_touches (card, touch, change_id, base, ord) VALUES (?, ?, ?, ?, ?)"
-                        + " ON CONFLICT DO NOTHING",
+                "INSERT INTO pending_touches (card, touch, change_id, base, ord) VALUES (?, ?, ?, ?, ?)",
                 proposal.header().touches().stream()
                         .map(touch -> new Object[] {
                             card,
