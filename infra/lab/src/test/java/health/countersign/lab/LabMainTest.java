@@ -70,6 +70,13 @@ class LabMainTest extends HelpTextTest {
     }
 
     @Test
+    void loadRejectsSecondsThatWouldHaveNoEffect() {
+        run("load", "--seconds", "5").is(ExitCode.USAGE, "requires --fhir");
+        run("load", "--fhir", "2", "--seconds", "0").is(ExitCode.USAGE, "at least 1");
+        run("load", "--fhir", "2", "--seconds", "5", "--changes", "9").is(ExitCode.USAGE, "--seconds or --changes");
+    }
+
+    @Test
     void upDoesNotRunItsPostgresServerWithSeparateProcesses(@TempDir Path directory) throws IOException {
         run("up", "--postgres", "--processes", "--dir", directory.toString()).is(ExitCode.USAGE, "only in one JVM");
 

@@ -26,6 +26,7 @@ import health.countersign.validator.stream.BatchPacingSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,14 @@ public final class LoadCommand extends ConsoleCommand {
             description = "Instead of sending at a steady rate, create Observations through /fhir with this many"
                     + " concurrent clients. Compare their throughput with that of changes sent to /v1/cards.")
     private Optional<Integer> fhirClients = Optional.empty();
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "SECONDS",
+            description = "With --fhir, measure only creates, for this long, and report their number every second."
+                    + " The clients retry while the service is unavailable. --warm-up then counts seconds"
+                    + " (default: 0).")
+    private Optional<Integer> seconds = Optional.empty();
 
     @Option(
             names = "--import",
@@ -277,6 +286,10 @@ public final class LoadCommand extends ConsoleCommand {
                 importAndRead(console, settings, demoSession);
                 return ExitCode.OK;
             }
+            if (seconds.isPresent()) {
+                measureTimedCreates(console, settings, demoSession);
+                return ExitCode.OK;
+            }
             console.line(("%,d changes of %,d bytes across %,d cards, %s distribution, %.0f changes/s, signature"
                             + " provider %s, %d processors")
                     .formatted(
@@ -288,8 +301,7 @@ public final class LoadCommand extends ConsoleCommand {
                             Ed25519.preferred().provider(),
                             Runtime.getRuntime().availableProcessors()));
             if (fhirClients.isPresent()) {
-                demoSession.listenAsAuthors();
-                new FhirThroughputBenchmark(demoSession.clients(), console, settings)
+                fhirBenchmark(console, settings, demoSession)
                         .run(fhirClients.get(), MeasuredProcesses.of(processes, files));
                 return ExitCode.OK;
             }
@@ -300,6 +312,36 @@ public final class LoadCommand extends ConsoleCommand {
                 single.ifPresent(before -> console.line(best.comparedTo(before)));
             });
             return result.filter(LoadResult::isSustained).isPresent() ? ExitCode.OK : ExitCode.NO;
+        }
+    }
+
+    private void measureTimedCreates(Console console, LoadSettings settings, DemoClientSession demoSession) {
+        fhirBenchmark(console, settings, demoSession)
+                .runTimed(
+                        fhirClients.orElseThrow(),
+                        Duration.ofSeconds(isGiven("--warm-up") ? warmUp : 0),
+                        Duration.ofSeconds(seconds.orElseThrow()),
+                        MeasuredProcesses.of(processes, demoSession.clients().files()));
+    }
+
+    private static FhirThroughputBenchmark fhirBenchmark(
+            Console console, LoadSettings settings, DemoClientSession demoSession) {
+        demoSession.listenAsAuthors();
+        return new FhirThroughputBenchmark(demoSession.clients(), console, settings);
+    }
+
+    private boolean isGiven(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private void checkSeconds(int value) {
+        if (value < 1 || fhirClients.isEmpty()) {
+            throw CommandFailure.usage("--seconds must be at least 1, and requires --fhir");
+        }
+        for (String option : List.of("--changes", "--import", "--reads", "--find-rate")) {
+            if (isGiven(option)) {
+                throw CommandFailure.usage("use either --seconds or " + option + ", not both");
+            }
         }
     }
 
@@ -331,6 +373,7 @@ public final class LoadCommand extends ConsoleCommand {
     }
 
     private LoadSettings settings() {
+        seconds.ifPresent(this::checkSeconds);
         if (reads && (findRate || (directory == null && importFolder.isEmpty()))) {
             throw CommandFailure.usage("--reads requires --dir or --import, and cannot be combined with --find-rate");
         }

@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
@@ -13,13 +14,26 @@ import java.util.function.Supplier;
 final class ClosedLoopLoadGenerator {
     private final int clients;
     private final int total;
+    private final long durationNanos;
     private final Supplier<Future<?>> send;
     private final Context context;
     private final LatencyHistogram latencyHistogram = new LatencyHistogram();
     private final Promise<Void> done = Promise.promise();
     private int sent;
+    private long runStartNanos;
 
+    /** Creates a generator that sends the given number of requests. */
     ClosedLoopLoadGenerator(Vertx vertx, int clients, int total, Supplier<Future<?>> send) {
+        this(vertx, clients, total, Long.MAX_VALUE, send);
+    }
+
+    /** Creates a generator that sends requests for the given time, and then waits for the pending responses. */
+    ClosedLoopLoadGenerator(Vertx vertx, int clients, Duration duration, Supplier<Future<?>> send) {
+        this(vertx, clients, Integer.MAX_VALUE, duration.toNanos(), send);
+    }
+
+    private ClosedLoopLoadGenerator(Vertx vertx, int clients, int total, long durationNanos, Supplier<Future<?>> send) {
+        this.durationNanos = durationNanos;
         this.clients = clients;
         this.total = total;
         this.send = send;
@@ -44,17 +58,20 @@ final class ClosedLoopLoadGenerator {
 
     /** Sends all requests. The future fails as soon as one request fails. */
     Future<RunResult> run() {
-        long startNanos = System.nanoTime();
+        runStartNanos = System.nanoTime();
         context.runOnContext(v -> {
             for (int client = 0; client < clients; client++) {
                 sendNext();
             }
         });
-        return done.future().map(v -> new RunResult(total, (System.nanoTime() - startNanos) / 1e9, latencyHistogram));
+        return done.future().map(v -> new RunResult(sent, (System.nanoTime() - runStartNanos) / 1e9, latencyHistogram));
     }
 
     private void sendNext() {
-        if (sent == total) {
+        if (sent == total || System.nanoTime() - runStartNanos >= durationNanos) {
+            if (latencyHistogram.count() == sent) {
+                done.tryComplete();
+            }
             return;
         }
         sent++;
@@ -66,9 +83,6 @@ final class ClosedLoopLoadGenerator {
                         return;
                     }
                     latencyHistogram.add(System.nanoTime() - startNanos);
-                    if (latencyHistogram.count() == total) {
-                        done.tryComplete();
-                    }
                     sendNext();
                 }));
     }

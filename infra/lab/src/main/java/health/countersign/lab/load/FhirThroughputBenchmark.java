@@ -12,9 +12,12 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -27,6 +30,7 @@ import java.util.stream.IntStream;
 public final class FhirThroughputBenchmark {
     private static final long SEED = 20_260_102;
     private static final int ROUNDS = 2;
+    private static final int OPEN_CONCURRENCY = 20;
     private static final int READERS = 8;
     private static final int READS = 4_000;
     private static final int SEARCHES = 400;
@@ -41,7 +45,7 @@ public final class FhirThroughputBenchmark {
     private final LoadSettings settings;
     private final LoadClient loadClient;
     private final RestClient service;
-    private final List<LoadTestCard> cards = new ArrayList<>();
+    private final List<LoadTestCard> cards = new CopyOnWriteArrayList<>();
 
     public FhirThroughputBenchmark(ConsortiumClients clients, Console console, LoadSettings settings) {
         this.clients = clients;
@@ -59,22 +63,19 @@ public final class FhirThroughputBenchmark {
 
     /** Runs the measurements and prints the results. */
     public void run(int concurrency, MeasuredProcesses processes) {
-        for (int i = 0; i < settings.cards(); i++) {
-            cards.add(loadClient.open(author()).await());
-        }
-        console.note("created %d cards".formatted(cards.size()));
-        IntSupplier chosen = settings.distribution().sampler(cards.size(), SEED);
+        IntSupplier chosen = openCards();
         Supplier<Future<?>> change = () -> loadClient.sendUntilAccepted(cards.get(chosen.getAsInt()));
         Supplier<Future<?>> create = () -> create(cards.get(chosen.getAsInt()));
         loop(concurrency, settings.warmUp(), change);
         loop(concurrency, settings.warmUp(), create);
         console.note("warm-up finished");
         Supplier<ProcessCosts> costs = ProcessCosts.measure(processes);
-        RunResult changes = loop(concurrency, settings.changes() / ROUNDS, change);
-        RunResult creates = loop(concurrency, settings.changes() / ROUNDS, create);
+        int perRound = Math.max(1, settings.changes() / ROUNDS);
+        RunResult changes = loop(concurrency, perRound, change);
+        RunResult creates = loop(concurrency, perRound, create);
         for (int round = 1; round < ROUNDS; round++) {
-            changes = changes.plus(loop(concurrency, settings.changes() / ROUNDS, change));
-            creates = creates.plus(loop(concurrency, settings.changes() / ROUNDS, create));
+            changes = changes.plus(loop(concurrency, perRound, change));
+            creates = creates.plus(loop(concurrency, perRound, create));
         }
         printResult("plain changes", concurrency, changes);
         printResult("creates", concurrency, creates);
@@ -82,6 +83,45 @@ public final class FhirThroughputBenchmark {
                 .formatted(100 * creates.rate() / changes.rate()));
         costs.get().lines(changes.requests() + creates.requests(), "change").forEach(console::line);
         measureReads();
+    }
+
+    /**
+     * Measures only creates, for a fixed time, and reports their number every second. The clients retry while the
+     * service is unavailable, so the reports show how it recovers from a restart.
+     *
+     * @param warmUp the time before the measurement, in which creates and plain changes alternate
+     */
+    public void runTimed(int concurrency, Duration warmUp, Duration duration, MeasuredProcesses processes) {
+        IntSupplier chosen = openCards();
+        Supplier<Future<?>> change = () -> loadClient.sendUntilAccepted(cards.get(chosen.getAsInt()));
+        Supplier<Future<?>> create = () -> createWithRetries(cards.get(chosen.getAsInt()));
+        AtomicInteger sent = new AtomicInteger();
+        loop(concurrency, warmUp, () -> sent.getAndIncrement() % 2 == 0 ? create.get() : change.get());
+        console.note("warm-up finished");
+        Supplier<ProcessCosts> costs = ProcessCosts.measure(processes);
+        AtomicInteger created = new AtomicInteger();
+        long reporter = clients.vertx()
+                .setPeriodic(1_000, id -> console.note("creates at %s so far: %,d".formatted(author(), created.get())));
+        RunResult creates;
+        try {
+            creates = loop(concurrency, duration, () -> create.get().onSuccess(response -> created.incrementAndGet()));
+        } finally {
+            clients.vertx().cancelTimer(reporter);
+        }
+        printResult("creates", concurrency, creates);
+        console.line("%-24s %,d in %.1f s".formatted("created", creates.requests(), creates.seconds()));
+        costs.get().lines(creates.requests(), "change").forEach(console::line);
+    }
+
+    /** Creates the cards, and returns a supplier of the index of the next card to change. */
+    private IntSupplier openCards() {
+        loop(OPEN_CONCURRENCY, settings.cards(), () -> loadClient.open(author()).map(cards::add));
+        console.note("created %d cards".formatted(cards.size()));
+        return settings.distribution().sampler(cards.size(), SEED);
+    }
+
+    private Future<Response> createWithRetries(LoadTestCard card) {
+        return AcceptedChange.requireSuccess(clients.retrying().send(() -> postObservation(card)));
     }
 
     private void measureReads() {
@@ -107,14 +147,24 @@ public final class FhirThroughputBenchmark {
                 .await();
     }
 
+    private RunResult loop(int concurrency, Duration duration, Supplier<Future<?>> send) {
+        return new ClosedLoopLoadGenerator(clients.vertx(), concurrency, duration, send)
+                .run()
+                .await();
+    }
+
     private void printResult(String label, int concurrency, RunResult runResult) {
         console.line("%-24s %,.0f/s with %d clients, %s"
                 .formatted(label, runResult.rate(), concurrency, runResult.latencies()));
     }
 
     private Future<Response> create(LoadTestCard card) {
+        return AcceptedChange.requireSuccess(postObservation(card));
+    }
+
+    private Future<Response> postObservation(LoadTestCard card) {
         Buffer body = Buffer.buffer(PaddedObservationFactory.observation(card.patient(), settings.bytes()));
-        return AcceptedChange.requireSuccess(service.post("/fhir/Observation", body, Optional.empty()));
+        return service.post("/fhir/Observation", body, Optional.empty());
     }
 
     private Future<Response> get(String path) {

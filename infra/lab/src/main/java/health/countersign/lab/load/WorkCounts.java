@@ -12,11 +12,12 @@ import java.util.stream.Stream;
 /**
  * The work of some processes during a measurement.
  *
- * @param byProcess the counts by process name, in the order of the output; a count is absent if it is unknown
+ * @param byProcess the counts by process name, in the order of the output; a count is absent if the process
+ *     does not offer it, and NaN if it could not be read
  */
 public record WorkCounts(Map<String, Map<WorkKind, Double>> byProcess) {
 
-    /** Returns the sums of the known counts. */
+    /** Returns the sums over all processes. A sum is NaN if one of its counts could not be read. */
     public Map<WorkKind, Double> totals() {
         Map<WorkKind, Double> totals = new EnumMap<>(WorkKind.class);
         byProcess.values().forEach(counts -> counts.forEach((kind, count) -> totals.merge(kind, count, Double::sum)));
@@ -46,6 +47,8 @@ public record WorkCounts(Map<String, Map<WorkKind, Double>> byProcess) {
     }
 
     private static String cell(Double count, int items) {
-        return count == null ? "-" : String.format(Locale.ROOT, count / items < 100 ? "%.2f" : "%,.0f", count / items);
+        return count == null || count.isNaN()
+                ? "-"
+                : String.format(Locale.ROOT, count / items < 100 ? "%.2f" : "%,.0f", count / items);
     }
 }

@@ -29,6 +29,13 @@ public enum WorkKind {
         return heading;
     }
 
+    /** Returns NaN for every quantity, as the result of a failed measurement. */
+    static Map<WorkKind, Double> unknown() {
+        Map<WorkKind, Double> counts = new EnumMap<>(WorkKind.class);
+        EnumSet.allOf(WorkKind.class).forEach(kind -> counts.put(kind, Double.NaN));
+        return counts;
+    }
+
     /** Returns the quantities that a response in the Prometheus text format contains. */
     static Map<WorkKind, Double> parse(String metrics) {
         Map<WorkKind, Double> counts = new EnumMap<>(WorkKind.class);

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Counts the work that a consortium's processes have done since this instance was created. The methods block. */
 public final class WorkMeter {
@@ -40,27 +42,36 @@ public final class WorkMeter {
             Map<WorkKind, Double> counts = scrape(process);
             counts.keySet().retainAll(baseline.counters().keySet());
             counts.replaceAll((kind, count) -> count - baseline.counters().get(kind));
-            baseline.switches().count().ifPresent(count -> counts.put(WorkKind.CONTEXT_SWITCHES, (double) count));
+            counts.put(
+                    WorkKind.CONTEXT_SWITCHES,
+                    baseline.switches().count().map(Long::doubleValue).orElse(Double.NaN));
             byProcess.put(processes.names().get(process), counts);
         });
         return new WorkCounts(byProcess);
     }
 
-    /** A process that has ended has no counts, even if its successor serves metrics at the same address. */
+    /** A process that has ended has unknown counts, even if its successor serves metrics at the same address. */
     private Map<WorkKind, Double> scrape(ProcessHandle process) {
         URI uri = processes.metrics().get(process);
-        return WorkKind.parse(uri == null || !process.isAlive() ? "" : fetch(uri));
+        if (uri == null) {
+            return WorkKind.parse("");
+        }
+        return fetch(uri)
+                .filter(metrics -> process.isAlive())
+                .map(WorkKind::parse)
+                .orElseGet(WorkKind::unknown);
     }
 
-    private static String fetch(URI uri) {
+    private static Optional<String> fetch(URI uri) {
         try {
-            return HTTP.send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), BodyHandlers.ofString())
-                    .body();
+            HttpResponse<String> response =
+                    HTTP.send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), BodyHandlers.ofString());
+            return response.statusCode() == 200 ? Optional.of(response.body()) : Optional.empty();
         } catch (IOException unavailable) {
-            return "";
+            return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "";
+            return Optional.empty();
         }
     }
 }
