@@ -1,25 +1,36 @@
 # One of our services, as an image. After the program was built:
 #
+#   infra/images/stage-lab   # optional: without it, the image has no ahead-of-time caches and starts more slowly
 #   docker build --build-arg SERVICE=medical --tag countersign/medical services
 #
 # All services are one program, as on a laptop, so their images share every layer but the last, which names the service.
 # Works with Docker's old builder and with BuildKit, and asks the network for nothing but the base image.
-ARG BASE=eclipse-temurin:17-jre
+ARG BASE=eclipse-temurin:25-jre
 
 # Libraries of others change seldom, ours with every build: apart, they become layers apart.
 FROM $BASE AS libraries
 ARG PROGRAM=countersign/target
 COPY $PROGRAM/lib/ /all/
-RUN mkdir /ours && mv /all/countersign-*.jar /ours/
+COPY $PROGRAM/countersign.jar /ours/
+# A cache is valid only for jars with the same modification times, which Docker's layer cache ignores.
+RUN touch -t 202601010000 /all/* /ours/* && mkdir /ours/lib && mv /all/countersign-*.jar /ours/lib/
 
-FROM $BASE
+FROM $BASE AS program
 # Whoever mounts a volume gives it to this user, which needs no name and no home.
 RUN mkdir -p /var/lib/countersign && chown 10001:10001 /var/lib/countersign
 COPY --from=libraries /all/ /opt/countersign/lib/
-COPY --from=libraries /ours/ /opt/countersign/lib/
+COPY --from=libraries /ours/ /opt/countersign/
+COPY image/countersign image/has-java-25 image/ready /opt/countersign/bin/
+
+# Only the caches leave this stage. It copies the parent of 'lab', because COPY fails on a missing directory.
+FROM program AS training
 ARG PROGRAM=countersign/target
-COPY $PROGRAM/countersign.jar /opt/countersign/
-COPY image/countersign image/ready /opt/countersign/bin/
+COPY $PROGRAM/ /built/
+COPY image/training/ /training/
+RUN /training/train /opt/countersign /built/lab/countersign.jar
+
+FROM program
+COPY --from=training /opt/countersign/cache/ /opt/countersign/cache/
 
 # From inside a container the loopback address serves nobody.
 ENV COUNTERSIGN_MANAGEMENT_HOST=0.0.0.0 \

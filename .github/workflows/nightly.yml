@@ -44,12 +44,13 @@ jobs:
       - uses: ./.github/actions/setup
       - if: matrix.shard == 'ledger' || matrix.shard == 'operator' || matrix.shard == 'vault'
         uses: mamba-org/setup-micromamba@v3
-      - name: Build the base image, which needs root
+      - name: Build the base images, which need root
         if: matrix.shard == 'images' || matrix.shard == 'kubernetes'
         run: |
           sudo apt-get update -q
           sudo apt-get install -q -y debootstrap debian-archive-keyring
           sudo infra/images/build base
+          sudo infra/images/build java
       - run: .ci/run ${SHARD:+"$SHARD"}
         env:
           TMPDIR: ${{ runner.temp }}

@@ -14,7 +14,7 @@ jobs:
   build:
     needs: test
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
     permissions:
       contents: write
     steps:
@@ -33,6 +33,7 @@ jobs:
           docker tag countersign/bigchaindb:2.2.2 "countersign/bigchaindb:$VERSION"
       - name: Build the service images, and save all images
         run: |
+          infra/images/stage-lab
           for service in medical billing insurance validator notification gateway countersign; do
             docker build --build-arg SERVICE="$service" --build-arg REVISION="$GITHUB_SHA" \
               --tag "countersign/$service:$VERSION" services
