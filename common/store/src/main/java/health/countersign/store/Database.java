@@ -9,18 +9,18 @@ import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.SqliteEngine;
 import health.countersign.store.engine.StoreException;
-import health.countersign.store.engine.StoreUnavailableException;
+import health.countersign.store.engine.StoreMetadata;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** An organization's database. Except for {@link #write}, its methods must not be called on an event loop. */
 public final class Database implements AutoCloseable {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+    private static final int WRITE_CHECK_BYTES = 256 * 1024;
 
     private final DatabaseDialect engine;
     private final GroupCommitWriter writer;
@@ -120,7 +120,10 @@ public final class Database implements AutoCloseable {
     public CompletableFuture<Void> checkWritable() {
         return writer.isFailing()
                 ? write(session -> {
-                    session.update("UPDATE meta SET value = value WHERE name = 'generation'");
+                    // The row needs new pages, because a write that changes none succeeds even on a full disk.
+                    StoreMetadata metadata = new StoreMetadata(session);
+                    metadata.put("write check", "x".repeat(WRITE_CHECK_BYTES));
+                    metadata.remove("write check");
                     return null;
                 })
                 : CompletableFuture.completedFuture(null);
@@ -128,33 +131,6 @@ public final class Database implements AutoCloseable {
 
     /** Reads a consistent snapshot that includes all earlier writes. Blocks. */
     public <T> T read(Function<SqlSession, T> work) {
-        try {
-            makeVisible().join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof StoreException failure ? failure : e;
-        }
-        return readCommitted(work);
-    }
-
-    /**
-     * Commits all earlier writes, so that {@link #readCommitted} sees them. The future succeeds even if the commit
-     * fails, for example because the disk is full. The caller then reads the previously committed data, so patient
-     * records stay readable.
-     */
-    public CompletableFuture<Void> makeVisible() {
-        return writer.makeVisible().exceptionally(failure -> {
-            if (failure instanceof StoreUnavailableException) {
-                return null;
-            }
-            throw new CompletionException(failure);
-        });
-    }
-
-    /**
-     * Reads a consistent snapshot of the committed data, without forcing the writer to commit first. The snapshot may
-     * therefore lack the most recent writes.
-     */
-    public <T> T readCommitted(Function<SqlSession, T> work) {
         SqlSession session = engine.reader();
         try {
             return session.inSnapshot(work);

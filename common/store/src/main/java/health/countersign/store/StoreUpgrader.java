@@ -82,7 +82,7 @@ record StoreUpgrader(DatabaseDialect engine) {
         return withSession(engine.writer(), session -> {
             engine.begin(session);
             T result = work.apply(session);
-            engine.persist(session, true, () -> {});
+            engine.commit(session, () -> {});
             return result;
         });
     }

@@ -152,10 +152,7 @@ public abstract class AuditLogContract {
                 session -> new AuditLogTable(session).add(List.of(accessEvent(0, "first"), accessEvent(1, "second"))));
 
         TestStoreFactory.run(
-                database,
-                session -> session.updateAuditLog(
-                        "UPDATE read_records SET what = '[erased]' WHERE number = ?",
-                        List.<Object[]>of(new Object[] {2})));
+                database, session -> session.update("UPDATE read_records SET what = '[erased]' WHERE number = ?", 2));
 
         HashChainVerifier.AuditVerdict verdict = AuditLogVerifier.of(settings(), Optional.empty());
         assertThat(verdict.isIntact()).isFalse();

@@ -56,7 +56,6 @@ public abstract class KeyEncryptionContract extends StoredResourceContract {
                         .containsOnly(KeyCipher.ENCRYPTED_BYTES);
             }
         });
-        database.makeVisible().join();
         String index = Base64.getEncoder().encodeToString(keys.index().array());
         String section = Base64.getEncoder().encodeToString(keys.section().array());
         assertThat(backUp("section_keys", cipher)).contains(index, section);

@@ -1,13 +1,14 @@
 package health.countersign.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
-import health.countersign.store.engine.SqliteEngine;
+import health.countersign.store.engine.StoreMetadata;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -19,6 +20,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,10 +78,7 @@ class KilledStoreTest {
 
     @Test
     void discardsPartlyJournaledGroup() throws Exception {
-        count(database, "a");
-        for (int i = 0; i < 10; i++) {
-            add(database).get();
-        }
+        writeJournal(10, ADD, "a", "b");
         Random random = new Random(11);
         for (int cut = 0; cut < CUTS; cut++) {
             Path snapshot = crashSnapshot();
@@ -132,19 +131,35 @@ class KilledStoreTest {
 
     @Test
     void nextWriterReplaysJournalOfKilledProcess() throws Exception {
-        ReadModelDatabaseSettings.File file = settings(storeDirectory).sqlite().orElseThrow();
-        count(database, "a");
-        SqliteEngine killed = SqliteEngine.open(file, TIMEOUT, KeyCipher.NONE);
-        killed.begin(killed.writer());
-        killed.writer().update(ADD, "a");
-        killed.writer().update(ADD, "b");
-        assertThat(killed.persist(killed.writer(), false, () -> {})).isPositive();
-        killed.close();
+        writeJournal(1, ADD, "a", "b");
 
+        assertThat(database.write(session -> session.update("not SQL"))).failsWithin(TIMEOUT);
+        add(database).get();
         add(database).get();
 
-        assertThat(count(database, "a")).isEqualTo(2);
-        assertThat(count(database, "b")).isEqualTo(2);
+        assertThat(count(database, "a")).isEqualTo(3);
+        assertThat(count(database, "b")).isEqualTo(3);
+    }
+
+    @Test
+    void upgradeReplaysTheJournalOnceAndEmptiesIt() throws Exception {
+        writeJournal(3, ADD, "a");
+        Path snapshot = crashSnapshot();
+
+        try (Database after = open(snapshot)) {
+            assertThat(count(after, "a")).isEqualTo(3);
+            assertThat(journal(snapshot)).isEmptyFile();
+        }
+    }
+
+    @Test
+    void scrubEmptiesTheJournalOfAnotherReplica() throws Exception {
+        writeJournal(1, ADD, "a");
+
+        database.scrub().get();
+
+        assertThat(count(database, "a")).isEqualTo(1);
+        assertThat(journal(storeDirectory)).isEmptyFile();
     }
 
     /**
@@ -154,18 +169,39 @@ class KilledStoreTest {
      */
     @Test
     void rejectsReadModelChangedByEarlierVersionAfterCrash() throws Exception {
-        String insert = "INSERT INTO meta (name, value) VALUES ('c', '0')";
-        count(database, "a");
-        database.write(session -> session.update(insert)).get();
+        String insert = "INSERT INTO meta (name, value) VALUES (?, '0')";
+        writeJournal(1, insert, "c");
         Path snapshot = crashSnapshot();
         SQLiteDataSource source = new SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + snapshot.resolve("view.db"));
         try (Connection earlier = source.getConnection();
                 Statement statement = earlier.createStatement()) {
-            statement.execute(insert);
+            statement.execute(insert.replace("?", "'c'"));
         }
 
         assertThatThrownBy(() -> open(snapshot)).hasMessageContaining("Delete the database");
+    }
+
+    /** Writes the journal of a killed 0.4.0 service. Each group runs the statement once for every argument. */
+    private void writeJournal(int groups, String sql, String... arguments) throws IOException {
+        long commit = 41;
+        TestStoreFactory.run(database, session -> new StoreMetadata(session).put("commits", commit));
+        ByteBuffer group = ByteBuffer.allocate(1_000).putInt(arguments.length);
+        for (String argument : arguments) {
+            byte[] oneStringArgument = {1, 2};
+            group.putInt(sql.length()).put(sql.getBytes(UTF_8)).put(oneStringArgument);
+            group.putInt(argument.length()).put(argument.getBytes(UTF_8));
+        }
+        CRC32C checksum = new CRC32C();
+        checksum.update(group.flip());
+        ByteBuffer file = ByteBuffer.allocate(groups * (16 + group.limit()));
+        while (file.hasRemaining()) {
+            file.putInt(group.limit())
+                    .putInt((int) checksum.getValue())
+                    .putLong(commit)
+                    .put(group.rewind());
+        }
+        Files.write(journal(storeDirectory), file.array());
     }
 
     private static CompletableFuture<Integer> add(Database database) {

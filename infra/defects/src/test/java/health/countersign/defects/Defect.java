@@ -95,16 +95,16 @@ enum Defect {
             "validator.lane.InFlightBatchStore#isDropped(OrganizationId)",
             DefectAdvice.DoesNothing.class,
             "validator.lane.BatchInFlightTest#aSealThatTheLedgerRefusedIsNotTakenAgain"),
-    ANSWER_BEFORE_THE_JOURNAL(
-            "A service acknowledges a write that is not in its journal, so the write is lost in a crash.",
-            "store.engine.WriteJournal#append(long, List)",
+    ANSWER_BEFORE_THE_COMMIT(
+            "A service acknowledges a write that it has not committed, so the write is lost in a crash.",
+            "store.engine.GroupCommitWriter#persist(SqlSession)",
             DefectAdvice.DoesNothing.class,
             "store.KilledStoreTest#recoversEveryAcknowledgedWriteExactlyOnce"),
     REPEAT_WHAT_IS_COMMITTED(
             "A service replays journal entries that its read model already contains.",
-            "store.engine.WriteJournal#follows(ByteBuffer, long)",
+            "store.engine.LegacyWriteJournal#follows(ByteBuffer, long)",
             DefectAdvice.ReturnsTrue.class,
-            "store.KilledStoreTest#recoversEveryAcknowledgedWriteExactlyOnce"),
+            "store.KilledStoreTest#nextWriterReplaysJournalOfKilledProcess"),
     GIVE_KEYS_TO_STRANGERS(
             "A service sends a section's keys to any organization that requests them.",
             "member.keyrecovery.MissingKeyAndContentProvider#isEntitled(KeyRequest, List)",

@@ -71,7 +71,7 @@ final class TermIndexCache {
 
     /** Each page is a read of its own, so that a build holds neither a snapshot nor a worker thread for long. */
     private void readPages(TermIndexBuilder builder, Promise<TermIndex> built) {
-        store.readCommitted(session -> builder.readPage(new ResourceRepository(session)))
+        store.read(session -> builder.readPage(new ResourceRepository(session)))
                 .onFailure(built::fail)
                 .onSuccess(hasMore -> {
                     if (hasMore) {

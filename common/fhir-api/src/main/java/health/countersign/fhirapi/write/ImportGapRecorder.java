@@ -54,8 +54,7 @@ public record ImportGapRecorder(PlannedBundle bundle, Map<Integer, ObjectNode> r
         Caller caller = bundle.sender().caller();
         boolean isImport =
                 recordsRefusals && bundle.request().kind() == Kind.BATCH && !caller.isPatient() && !caller.isGuardian();
-        return store.readCommitted(
-                        session -> new Update(findClosed(session), isImport ? findOpened(session) : Map.of()))
+        return store.read(session -> new Update(findClosed(session), isImport ? findOpened(session) : Map.of()))
                 .compose(update -> update.closed().isEmpty() && update.opened().isEmpty()
                         ? Future.succeededFuture()
                         : store.update(session -> {

@@ -152,8 +152,6 @@ abstract class TermsFixture extends InMemoryConsortiumTestBase {
 
     private int serve(String organization) {
         InMemoryConsortium.MemberNode node = consortium.member(organization);
-        // An index is built from the committed rows, which can lag behind the writes of a test.
-        node.database().makeVisible().join();
         AuthSettings auth = SingleIssuerSettingsFactory.auth("api", ISSUER, directory.resolve("jwks.json"));
         HttpSettings http = Settings.of(HttpSettings.class, Map.of("host", "127.0.0.1", "port", 0));
         Router router = HttpServerFactory.router(vertx, http);

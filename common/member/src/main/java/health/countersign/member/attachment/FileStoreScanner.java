@@ -42,12 +42,12 @@ public final class FileStoreScanner {
             return Future.succeededFuture();
         }
         Optional<Digest> after = last;
-        return store.readCommitted(session -> new AttachmentTable(session).storedFiles(after, PAGE_SIZE))
+        return store.read(session -> new AttachmentTable(session).storedFiles(after, PAGE_SIZE))
                 .compose(page -> check(page).onSuccess(found -> advance(page)));
     }
 
     private Future<?> check(List<Digest> page) {
-        return store.readCommitted(session -> new EscrowTable(session).filesAmong(page))
+        return store.read(session -> new EscrowTable(session).filesAmong(page))
                 .compose(escrowed -> SequentialFutures.map(
                         page, file -> escrowed.contains(file) ? files.hasIntact(file) : files.has(file)));
     }

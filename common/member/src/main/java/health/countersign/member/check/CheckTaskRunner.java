@@ -32,8 +32,7 @@ public record CheckTaskRunner(CheckDependencies context) {
 
     private Future<Void> runDue() {
         return context.store()
-                .readCommitted(session ->
-                        new CheckTaskQueue(session).due(context.clock().instant(), BATCH_SIZE))
+                .read(session -> new CheckTaskQueue(session).due(context.clock().instant(), BATCH_SIZE))
                 .compose(due -> due.isEmpty()
                         ? Future.succeededFuture()
                         : SequentialFutures.each(due, this::run).compose(v -> deleteRemains(due)));

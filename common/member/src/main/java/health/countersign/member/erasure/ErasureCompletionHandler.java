@@ -85,7 +85,7 @@ public final class ErasureCompletionHandler {
      * erasures to process.
      */
     private Future<Boolean> scrub() {
-        return store.readCommitted(session -> new UnscrubbedErasures(
+        return store.read(session -> new UnscrubbedErasures(
                         new ErasureTable(session).unscrubbed(), new ErasedCopyTable(session).unscrubbed()))
                 .compose(pending ->
                         pending.agreed().isEmpty() && pending.ownCopies().isEmpty()

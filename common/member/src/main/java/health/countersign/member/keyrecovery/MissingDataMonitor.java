@@ -55,7 +55,7 @@ public final class MissingDataMonitor {
     }
 
     private Future<MissingDataRepository.Counts> count(Instant now) {
-        return store.readCommitted(session -> new MissingDataRepository(session, now).total())
+        return store.read(session -> new MissingDataRepository(session, now).total())
                 .map(total -> {
                     if (total.overdue() > overdue) {
                         LOG.atError()

@@ -64,7 +64,7 @@ record ProposalPreparer(LocalMember self, StoreExecutor store) {
                 .toList();
         return large.isEmpty()
                 ? Future.succeededFuture(Set.of())
-                : store.readCommitted(session -> large.stream()
+                : store.read(session -> large.stream()
                         .filter(change ->
                                 new ProposalTable(session).state(change).isEmpty())
                         .collect(Collectors.toSet()));

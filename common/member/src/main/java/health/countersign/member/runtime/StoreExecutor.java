@@ -37,10 +37,7 @@ public final class StoreExecutor {
 
     /** Reads the store on a worker thread. */
     public <T> Future<T> read(Function<SqlSession, T> work) {
-        CompletableFuture<Void> visible = database.makeVisible();
-        return visible.isDone()
-                ? compute(() -> database.read(work))
-                : onContext(visible).compose(v -> readCommitted(work));
+        return compute(() -> database.read(work));
     }
 
     /** Reads the store on a worker thread. Fails with 503 if the read is cancelled before a thread is free. */
@@ -54,14 +51,6 @@ public final class StoreExecutor {
     /** Runs a read-only task against the store on a worker thread. The task returns no result. */
     public Future<Void> check(Consumer<SqlSession> work) {
         return read(withoutResult(work));
-    }
-
-    /**
-     * Reads the store, possibly without the most recent writes. It is cheaper than {@link #read} under heavy write
-     * load.
-     */
-    public <T> Future<T> readCommitted(Function<SqlSession, T> work) {
-        return compute(() -> database.readCommitted(work));
     }
 
     /** Writes to the store. The future succeeds when the write is durable. */

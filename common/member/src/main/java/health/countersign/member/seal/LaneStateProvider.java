@@ -35,8 +35,7 @@ public final class LaneStateProvider {
     public <T> Future<T> withState(int lane, BiFunction<SqlSession, LaneState, T> action) {
         LaneStateCache applied = lanes.get(lane);
         return applied.isLoaded()
-                ? store.readCommitted(
-                        session -> applied.withState(session, false, state -> action.apply(session, state)))
+                ? store.read(session -> applied.withState(session, false, state -> action.apply(session, state)))
                 : withLatestState(lane, action);
     }
 

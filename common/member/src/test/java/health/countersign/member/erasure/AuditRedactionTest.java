@@ -109,8 +109,7 @@ class AuditRedactionTest extends InMemoryConsortiumTestBase {
     @Test
     void erasureOfAnEarlierReleaseReachesTheGatewaysAfterTheUpgrade() throws Exception {
         ErasureFixture.erase(consortium, card, Section.IDENTITY);
-        hospital.run(
-                session -> session.updateAuditLog("DELETE FROM erasure_history", List.<Object[]>of(new Object[0])));
+        hospital.run(session -> session.update("DELETE FROM erasure_history"));
         hospital.database().close();
         MessageSubject subject =
                 new MessageSubject(List.of(Identifier.ofSearch("|ZQ-880417")), "Quastenflößer", "Final", "1958-11-23");

@@ -216,8 +216,7 @@ class OwnCopyErasureServiceTest extends InMemoryConsortiumTestBase {
         handOver(A, true, A, B);
         erase(false);
         if (erasedByEarlierRelease) {
-            clinic().run(session ->
-                    session.updateAuditLog("DELETE FROM erasure_history", List.<Object[]>of(new Object[0])));
+            clinic().run(session -> session.update("DELETE FROM erasure_history"));
         }
         clinic().database().close();
         ErasedMessageMatcher.Message message = new ErasedMessageMatcher.Message(

@@ -75,7 +75,6 @@ class ProposalPreparerTest extends InMemoryConsortiumTestBase {
     void doesNotDecryptAProposalThatIsDeliveredAgain() {
         List<ProposalSubmitted> change = List.of(signLarge("a"));
         ReviewResponse first = review(prepare(READER, change).get(0));
-        consortium.member(READER).database().makeVisible().join();
 
         PreparedProposal again = prepare(READER, change).get(0);
 

@@ -10,6 +10,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.seal.LaneStateCache.Step;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.LaneHeadTable;
 import health.countersign.store.ledger.LaneHeadTable.Head;
 import java.util.List;
@@ -39,17 +40,24 @@ class LaneStateCacheTest extends InMemoryConsortiumTestBase {
             assertThat(head).isEqualTo(before);
 
             ProposalSubmitted opening = hospital.sign(InMemoryConsortium.opening(CardId.random()));
-            consortium.commit(opening, Set.of("clinic"));
             Head next = new Head(head(seq), seq, seq);
-            clinic.write(session -> new LaneHeadTable(session).advance(LANE, new Head(before, 0, 0), next));
             Proposal proposal = opening.proposal();
-            if (random.nextInt(4) == 0) {
-                latest(clinic, writer, LaneState::head); // Sometimes load the update by reading before advance().
-            }
-            writer.advance(new Step(before, next.transaction(), List.of(proposal), 1));
+            boolean known = clinic.read(outdated -> {
+                assertThat(new LaneHeadTable(outdated).head(LANE))
+                        .map(Head::transaction)
+                        .contains(before);
+                consortium.commit(opening, Set.of("clinic"));
+                clinic.write(session -> new LaneHeadTable(session).advance(LANE, new Head(before, 0, 0), next));
+                boolean reloads = random.nextInt(4) == 0;
+                if (reloads) {
+                    latest(clinic, writer, LaneState::head); // Sometimes load the update by reading before advance().
+                }
+                writer.advance(new Step(before, next.transaction(), List.of(proposal), 1));
 
-            boolean known = clinic.database()
-                    .readCommitted(session -> writer.withState(session, false, state -> shows(state, next, proposal)));
+                Function<SqlSession, Boolean> check =
+                        session -> writer.withState(session, false, state -> shows(state, next, proposal));
+                return reloads ? clinic.read(check) : check.apply(outdated);
+            });
             assertThat(known).isTrue();
             for (LaneStateCache replica : replicas) {
                 boolean learned = latest(clinic, replica, state -> shows(state, next, proposal));

@@ -68,7 +68,7 @@ public record AuditLogRedactor(SqlSession session) {
                         WallClock.system().millis(), redacted.organization(), "erasure " + erasure, NOTICES, notice));
             }
         }
-        session.updateAuditLog("UPDATE read_records SET what = ?, reason = ? WHERE number = ?", updates);
+        session.updateEach("UPDATE read_records SET what = ?, reason = ? WHERE number = ?", updates);
         log.add(notices);
     }
 

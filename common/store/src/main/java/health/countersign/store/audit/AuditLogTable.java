@@ -125,7 +125,7 @@ public record AuditLogTable(SqlSession session) {
             rows.add(Stream.concat(Stream.of(position.length(), position.head()), accessEvent.columns().stream())
                     .toArray());
         }
-        session.updateAuditLog(
+        session.updateEach(
                 "INSERT INTO read_records (number, hash, at, organization, subject, card, what, reason, actor)"
                         + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 rows);

@@ -2,7 +2,6 @@ package health.countersign.store.audit;
 
 import health.countersign.domain.Bytes;
 import health.countersign.store.engine.SqlSession;
-import java.util.List;
 import java.util.Optional;
 
 /** Stores the key that encrypts paging cursors. It is kept beside the audit log, where a rebuild does not delete it. */
@@ -16,9 +15,9 @@ public record CursorKeyTable(SqlSession session) {
 
     /** Returns the key, and creates it if no replica has done so yet. Must run in a write transaction. */
     public byte[] findOrCreate() {
-        session.updateAuditLog(
+        session.update(
                 "INSERT INTO cursor_key (id, secret) VALUES (1, ?) ON CONFLICT DO NOTHING",
-                List.<Object[]>of(new Object[] {Bytes.random(KEY_BYTES).array()}));
+                Bytes.random(KEY_BYTES).array());
         return find().orElseThrow();
     }
 }

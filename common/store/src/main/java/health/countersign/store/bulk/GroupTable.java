@@ -71,8 +71,8 @@ public record GroupTable(SqlSession session) {
                 members(id).stream().collect(Collectors.toMap(Membership::member, Membership::added, Math::min));
         write(id, find(id).map(Group::version).orElse(0L) + 1, body);
         Group stored = find(id).orElseThrow();
-        update("DELETE FROM patient_group_members WHERE group_id = ?", id);
-        session.updateAuditLog(
+        session.update("DELETE FROM patient_group_members WHERE group_id = ?", id);
+        session.updateEach(
                 "INSERT INTO patient_group_members (group_id, place, card, added, body) VALUES (?, ?, ?, ?, ?)",
                 IntStream.range(0, members.size())
                         .mapToObj(place -> {
@@ -85,8 +85,8 @@ public record GroupTable(SqlSession session) {
     }
 
     public void delete(String id) {
-        update("DELETE FROM patient_group_members WHERE group_id = ?", id);
-        update("DELETE FROM patient_groups WHERE id = ?", id);
+        session.update("DELETE FROM patient_group_members WHERE group_id = ?", id);
+        session.update("DELETE FROM patient_groups WHERE id = ?", id);
     }
 
     /** Removes a card's patient from all Groups. Each of those Groups gets a new version. */
@@ -96,20 +96,16 @@ public record GroupTable(SqlSession session) {
                         Group::row,
                         card.value())
                 .forEach(group -> write(group.id(), group.version() + 1, group.body()));
-        update("DELETE FROM patient_group_members WHERE card = ?", card.value());
+        session.update("DELETE FROM patient_group_members WHERE card = ?", card.value());
     }
 
     /** Writes a Group's row. The database sets the time, because exports compare it with other times of that clock. */
     private void write(String id, long version, String body) {
-        update(
+        session.update(
                 "INSERT INTO patient_groups (id, version, body) VALUES (?, ?, ?) ON CONFLICT (id)"
                         + " DO UPDATE SET version = excluded.version, changed = excluded.changed, body = excluded.body",
                 id,
                 version,
                 body);
-    }
-
-    private void update(String sql, Object... arguments) {
-        session.updateAuditLog(sql, List.<Object[]>of(arguments));
     }
 }

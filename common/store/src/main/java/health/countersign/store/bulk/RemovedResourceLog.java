@@ -33,7 +33,7 @@ public record RemovedResourceLog(SqlSession session) {
 
     /** Starts recording, unless it has already been started. */
     public void start() {
-        update(
+        session.update(
                 "INSERT INTO removal_log_state (id, secret) VALUES (?, ?) ON CONFLICT DO NOTHING",
                 1,
                 Bytes.random(KEY_BYTES).array());
@@ -41,13 +41,13 @@ public record RemovedResourceLog(SqlSession session) {
 
     /** Stops recording, and deletes all removals and their key. */
     public void stop() {
-        update("DELETE FROM removal_log_state WHERE id = 1");
+        session.update("DELETE FROM removal_log_state WHERE id = 1");
         deleteBefore(Long.MAX_VALUE);
     }
 
     /** Deletes the removals that were recorded before a time. */
     public void deleteBefore(long time) {
-        update("DELETE FROM removed_resources WHERE removed < ?", time);
+        session.update("DELETE FROM removed_resources WHERE removed < ?", time);
     }
 
     /** Records that the current resources of the given changes are about to be erased. */
@@ -75,7 +75,7 @@ public record RemovedResourceLog(SqlSession session) {
                 .of(card).stream()
                         .flatMap(linked -> new GroupTable(session).idsWithMember(linked).stream())
                         .collect(Collectors.toSet());
-        session.updateAuditLog(
+        session.updateEach(
                 "INSERT INTO removed_resources (card, resource) VALUES (?, ?)",
                 resources
                         .get()
@@ -112,9 +112,5 @@ public record RemovedResourceLog(SqlSession session) {
 
     private Optional<AesGcm> key() {
         return session.one("SELECT secret FROM removal_log_state WHERE id = 1", row -> new AesGcm(row.getBytes(1)));
-    }
-
-    private void update(String sql, Object... arguments) {
-        session.updateAuditLog(sql, List.<Object[]>of(arguments));
     }
 }

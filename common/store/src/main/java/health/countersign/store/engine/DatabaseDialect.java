@@ -20,29 +20,17 @@ public interface DatabaseDialect extends AutoCloseable {
     /** Releases a session, regardless of its state. */
     void release(SqlSession session);
 
-    /**
-     * Begins a group of writes that become durable together. Until the group ends, no other transaction can write, not
-     * even one from another process. Several consecutive groups can share one SQL transaction.
-     *
-     * @return true if this group is the first in its SQL transaction, which means that {@link #rollback} would undo
-     *     only this group
-     */
-    boolean begin(SqlSession writer);
+    /** Begins a write transaction. Until it ends, no other transaction can write, not even in another process. */
+    void begin(SqlSession writer);
 
     /**
-     * Makes the current group of writes durable before returning. If this method throws, the whole group is permanently
-     * discarded.
+     * Makes the transaction durable and visible. If this method throws, all of its writes are discarded.
      *
-     * <p>An implementation can make the writes durable first and commit the SQL transaction later. Until that commit,
-     * readers do not see the writes and other writers are blocked.
-     *
-     * @param visible whether readers must see the writes when this method returns
      * @param onUnknown called after each failed attempt to find out whether a commit with an unknown outcome succeeded
-     * @return how many milliseconds the SQL transaction can stay open; 0 if the writes are already visible
      */
-    long persist(SqlSession writer, boolean visible, Runnable onUnknown);
+    void commit(SqlSession writer, Runnable onUnknown);
 
-    /** Rolls back the current group of writes and ends the transaction. */
+    /** Rolls back the transaction. */
     void rollback(SqlSession writer);
 
     /**

@@ -2,11 +2,9 @@ package health.countersign.store.engine;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -35,16 +33,12 @@ public final class GroupCommitWriter implements AutoCloseable {
      */
     private static final long GATHER_NANOS = 10_000_000;
 
-    /** The retry delay after a failed attempt to make writes visible to readers. */
-    private static final long RETRY_MILLIS = 2_000;
-
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommitWriter.class);
 
     /** The state that a write must reach before its caller is notified. */
     private enum CompletionLevel {
         DONE_SOMETIME,
         DURABLE,
-        VISIBLE,
         SCRUBBED
     }
 
@@ -78,7 +72,6 @@ public final class GroupCommitWriter implements AutoCloseable {
 
         /** Runs the task in the open savepoint, and leaves a new one open. Setting it also sends any queued writes. */
         void run(SqlSession session) {
-            int before = session.pendingWrites().size();
             try {
                 result = task.apply(session);
                 session.queueControl("RELEASE work");
@@ -86,7 +79,6 @@ public final class GroupCommitWriter implements AutoCloseable {
             } catch (RuntimeException e) {
                 failure = e;
                 rollBackToSavepoint(session, e);
-                session.pendingWrites().truncate(before);
             }
         }
 
@@ -121,16 +113,10 @@ public final class GroupCommitWriter implements AutoCloseable {
     private final AtomicInteger urgent = new AtomicInteger();
     private final Thread thread;
     private volatile boolean awaitingUrgent;
-    /**
-     * The milliseconds left until the open transaction must be committed, or 0 if no writes await a commit. Uncommitted
-     * writes are already durable in the journal file, but readers cannot see them.
-     */
-    private volatile long invisibleMillis;
 
     /** Whether the most recent group commit failed. */
     private volatile boolean failing;
 
-    private volatile boolean visibilityRequested;
     private volatile boolean closed;
 
     public GroupCommitWriter(DatabaseDialect engine) {
@@ -156,17 +142,6 @@ public final class GroupCommitWriter implements AutoCloseable {
     /** Returns whether the most recent group commit failed. */
     public boolean isFailing() {
         return failing;
-    }
-
-    /** Returns a future that completes when readers see all acknowledged writes. */
-    public CompletableFuture<Void> makeVisible() {
-        if (invisibleMillis == 0) {
-            return CompletableFuture.completedFuture(null);
-        }
-        CompletableFuture<Void> visible = submit(new Work<>(session -> null, CompletionLevel.VISIBLE));
-        visibilityRequested = true;
-        LockSupport.unpark(thread);
-        return visible;
     }
 
     private <T> CompletableFuture<T> submit(Work<T> work) {
@@ -200,42 +175,21 @@ public final class GroupCommitWriter implements AutoCloseable {
         List<Work<?>> group = new ArrayList<>();
         long next = System.nanoTime();
         while (!closed) {
-            Optional<Work<?>> first = awaitWork();
-            if (first.isPresent()) {
-                group.add(first.get());
-                awaitUrgentWork();
-                gather(next);
+            try {
+                group.add(queue.take());
+            } catch (InterruptedException e) {
+                closed = true;
+                break;
             }
+            awaitUrgentWork();
+            gather(next);
             next = System.nanoTime() + GATHER_NANOS;
-            visibilityRequested = false;
             queue.drainTo(group, MAX_GROUP_SIZE);
             urgent.addAndGet(-countUrgent(group));
             commit(group);
-            if (invisibleMillis > 0 && group.isEmpty()) {
-                invisibleMillis = RETRY_MILLIS;
-            }
             group.clear();
         }
-        if (invisibleMillis > 0) {
-            commit(group);
-        }
         rejectAsClosed();
-    }
-
-    /**
-     * Waits for the next queued task. If a transaction is open, waits only until that transaction is due to be
-     * committed, and returns empty if no task has arrived by then. The commit cannot wait longer, because readers do
-     * not see the transaction's writes until it is committed.
-     */
-    private Optional<Work<?>> awaitWork() {
-        try {
-            return invisibleMillis > 0
-                    ? Optional.ofNullable(queue.poll(invisibleMillis, TimeUnit.MILLISECONDS))
-                    : Optional.of(queue.take());
-        } catch (InterruptedException e) {
-            closed = true;
-            return Optional.empty();
-        }
     }
 
     private void awaitUrgentWork() {
@@ -259,7 +213,7 @@ public final class GroupCommitWriter implements AutoCloseable {
      */
     private void gather(long until) {
         long left = until - System.nanoTime();
-        while (left > 0 && !closed && !visibilityRequested && queue.size() < MAX_GROUP_SIZE) {
+        while (left > 0 && !closed && queue.size() < MAX_GROUP_SIZE) {
             LockSupport.parkNanos(this, left);
             left = until - System.nanoTime();
         }
@@ -298,8 +252,8 @@ public final class GroupCommitWriter implements AutoCloseable {
 
     private void commit(SqlSession session, List<Work<?>> group) {
         try {
-            boolean alone = begin(session) && group.size() == 1;
-            if (!alone) {
+            begin(session);
+            if (group.size() > 1) {
                 session.control("SAVEPOINT work");
                 group.forEach(work -> work.run(session));
                 session.queueControl("RELEASE work");
@@ -307,24 +261,24 @@ public final class GroupCommitWriter implements AutoCloseable {
                 engine.rollback(session);
                 return;
             }
-            boolean visible = group.isEmpty()
-                    || group.stream()
-                            .anyMatch(work ->
-                                    work.level == CompletionLevel.VISIBLE || work.level == CompletionLevel.SCRUBBED);
-            invisibleMillis = engine.persist(session, visible, this::rejectQueued);
+            persist(session);
         } catch (RuntimeException e) {
             engine.rollback(session);
             throw e;
         }
     }
 
+    private void persist(SqlSession session) {
+        engine.commit(session, this::rejectQueued);
+    }
+
     /**
      * Begins the transaction for a group of writes. If the database's write lock cannot be acquired, all queued writes
      * fail immediately. Otherwise, each of them would wait for the same lock in turn and then time out.
      */
-    private boolean begin(SqlSession session) {
+    private void begin(SqlSession session) {
         try {
-            return engine.begin(session);
+            engine.begin(session);
         } catch (StoreUnavailableException busy) {
             reject(busy);
             throw busy;

@@ -108,17 +108,16 @@ public final class PostgresEngine implements DatabaseDialect {
     }
 
     @Override
-    public boolean begin(SqlSession session) {
+    public void begin(SqlSession session) {
         WorkCounter.DATABASE_TRANSACTIONS.increment();
         session.queueControl("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
         if (!session.exists(ACQUIRE_LOCK, writerSource.latestProcess())) {
             throw new StoreUnavailableException(PostgresSessionSource.NEEDS_SESSION_POOLING, null);
         }
-        return true;
     }
 
     @Override
-    public long persist(SqlSession session, boolean visible, Runnable onUnknown) {
+    public void commit(SqlSession session, Runnable onUnknown) {
         mark.write(session);
         WorkCounter.DATABASE_SYNCS.increment();
         try {
@@ -129,7 +128,6 @@ public final class PostgresEngine implements DatabaseDialect {
                 throw noResponse;
             }
         }
-        return 0;
     }
 
     /** Rolls back by closing the connection. Closing works regardless of the state that the connection is in. */

@@ -31,7 +31,7 @@ public final class SqlSession implements AutoCloseable {
     private static final int MAX_ARRAY_LENGTH = 2_000;
 
     private final KeyCipher keyCipher;
-    private final PendingWrites pendingWrites;
+
     private final boolean postgres;
     private final TransactionQueryCache repeated = new TransactionQueryCache();
     private final Map<List<Object>, Object> rowCache = BoundedMap.lru(MAX_CACHED_ROWS);
@@ -43,38 +43,24 @@ public final class SqlSession implements AutoCloseable {
     }
 
     SqlSession(Connection connection, KeyCipher keyCipher) {
-        this(connection, keyCipher, new PendingWrites(false));
+        this(connection, keyCipher, false);
     }
 
-    /**
-     * Creates a session that records its writes.
-     *
-     * @param pendingWrites receives every write of this session
-     */
-    SqlSession(Connection connection, KeyCipher keyCipher, PendingWrites pendingWrites) {
-        this(connection, keyCipher, pendingWrites, false);
-    }
-
-    private SqlSession(Connection connection, KeyCipher keyCipher, PendingWrites pendingWrites, boolean postgres) {
+    private SqlSession(Connection connection, KeyCipher keyCipher, boolean postgres) {
         this.postgres = postgres;
         this.keyCipher = keyCipher;
         this.connection = connection;
         this.statements = new StatementExecutor(connection);
-        this.pendingWrites = pendingWrites;
     }
 
     /** Creates a session that saves round trips with arrays and queued statements. */
     static SqlSession onPostgres(Connection connection, KeyCipher keyCipher) {
-        return new SqlSession(connection, keyCipher, new PendingWrites(false), true);
+        return new SqlSession(connection, keyCipher, true);
     }
 
     /** Returns the cipher for the columns that hold secret keys. */
     public KeyCipher keyCipher() {
         return keyCipher;
-    }
-
-    PendingWrites pendingWrites() {
-        return pendingWrites;
     }
 
     Connection connection() {
@@ -189,11 +175,7 @@ public final class SqlSession implements AutoCloseable {
     /** Executes a statement and returns the number of changed rows. */
     public int update(String sql, Object... arguments) {
         repeated.onWrite(sql);
-        int rows = statements.update(sql, arguments);
-        if (rows > 0) {
-            pendingWrites.add(sql, arguments);
-        }
-        return rows;
+        return statements.update(sql, arguments);
     }
 
     /**
@@ -214,7 +196,6 @@ public final class SqlSession implements AutoCloseable {
      * transaction.
      */
     public <T> T inSavepoint(Supplier<T> part) {
-        int before = pendingWrites.size();
         control("SAVEPOINT part");
         try {
             T result = part.get();
@@ -225,7 +206,6 @@ public final class SqlSession implements AutoCloseable {
         } catch (RuntimeException e) {
             control("ROLLBACK TO part");
             control("RELEASE part");
-            pendingWrites.truncate(before);
             throw e;
         }
     }
@@ -263,8 +243,8 @@ public final class SqlSession implements AutoCloseable {
 
     /** Executes a statement as a batch, once for each row of arguments. */
     public void updateEach(String sql, List<Object[]> rows) {
-        executeEach(sql, rows);
-        rows.forEach(arguments -> pendingWrites.add(sql, arguments));
+        repeated.onWrite(sql);
+        statements.updateEach(sql, rows);
     }
 
     /**
@@ -297,21 +277,6 @@ public final class SqlSession implements AutoCloseable {
         } else {
             insertAll(sql + " ON CONFLICT DO NOTHING", rows);
         }
-    }
-
-    /**
-     * Executes a batch of statements against the access audit log, and requests a database commit. Other writes can be
-     * recovered from the store's journal file, but audit log writes bypass that file. They are therefore durable only
-     * after a commit.
-     */
-    public void updateAuditLog(String sql, List<Object[]> rows) {
-        executeEach(sql, rows);
-        pendingWrites.requireCommit();
-    }
-
-    private void executeEach(String sql, List<Object[]> rows) {
-        repeated.onWrite(sql);
-        statements.updateEach(sql, rows);
     }
 
     /** Runs the work on one consistent snapshot of the store. */

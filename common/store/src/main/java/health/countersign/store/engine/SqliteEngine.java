@@ -1,6 +1,7 @@
 package health.countersign.store.engine;
 
 import health.countersign.consortium.keys.OwnerOnlyFileWriter;
+import health.countersign.platform.operations.WorkCounter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -24,13 +25,14 @@ public final class SqliteEngine implements DatabaseDialect {
     private static final int READERS = 4;
     private static final int CACHE_KIB = 16 * 1024;
     private static final int CHECKPOINT_PAGES = 8_000;
+    /** A statement that changes nothing, but locks the read model. Writers to the audit log take this lock too. */
+    private static final String ACQUIRE_LOCK = "DELETE FROM meta WHERE name IS NULL";
 
     private final SQLiteDataSource source;
     private final SqliteFileRewriter auditLogRewriter;
     private final Path file;
     private final SqlSession writer;
-    private final WriteJournal journal;
-    private final JournaledTransaction transaction;
+    private final LegacyWriteJournal journal;
     private final BlockingQueue<SqlSession> idle = new ArrayBlockingQueue<>(READERS);
 
     private SqliteEngine(
@@ -38,14 +40,12 @@ public final class SqliteEngine implements DatabaseDialect {
             SqliteFileRewriter auditLogRewriter,
             Path file,
             SqlSession writer,
-            WriteJournal journal,
             List<SqlSession> readers) {
         this.source = source;
         this.auditLogRewriter = auditLogRewriter;
         this.file = file;
         this.writer = writer;
-        this.journal = journal;
-        this.transaction = new JournaledTransaction(writer, journal);
+        this.journal = new LegacyWriteJournal(file.resolveSibling(file.getFileName() + "-latest"));
         this.idle.addAll(readers);
     }
 
@@ -64,11 +64,8 @@ public final class SqliteEngine implements DatabaseDialect {
             readers.add(new SqlSession(
                     connection(source, auditFile, settings.durability(), "query_only = true"), keyCipher));
         }
-        SqlSession writer = new SqlSession(writer(auditLog, settings), keyCipher, new PendingWrites(true));
-        Path journalFile = file.resolveSibling(file.getFileName() + "-latest");
-        OwnerOnlyFileWriter.createFile(journalFile);
-        WriteJournal journal = WriteJournal.open(journalFile, settings.durability());
-        return new SqliteEngine(source, new SqliteFileRewriter(auditLog, auditFile), file, writer, journal, readers);
+        SqlSession writer = new SqlSession(writer(auditLog, settings), keyCipher);
+        return new SqliteEngine(source, new SqliteFileRewriter(auditLog, auditFile), file, writer, readers);
     }
 
     @Override
@@ -76,10 +73,14 @@ public final class SqliteEngine implements DatabaseDialect {
         if (hasTables()) {
             // Replay any writes that a killed process left in the journal file. This must precede the migration,
             // because those writes expect the old schema.
-            transaction.begin();
-            transaction.persist(true);
+            replayJournal();
         }
         SqliteMigrator.migrate(file, StorePart.READ_MODEL, source);
+    }
+
+    private void replayJournal() {
+        begin(writer);
+        commit(writer, () -> {});
     }
 
     private boolean hasTables() {
@@ -114,18 +115,26 @@ public final class SqliteEngine implements DatabaseDialect {
     }
 
     @Override
-    public boolean begin(SqlSession session) {
-        return transaction.begin();
+    public void begin(SqlSession session) {
+        WorkCounter.DATABASE_TRANSACTIONS.increment();
+        session.control("BEGIN");
+        session.control(ACQUIRE_LOCK);
+        journal.replay(session);
     }
 
     @Override
-    public long persist(SqlSession session, boolean visible, Runnable onUnknown) {
-        return transaction.persist(visible);
+    public void commit(SqlSession session, Runnable onUnknown) {
+        session.control("COMMIT");
+        WorkCounter.DATABASE_SYNCS.increment();
     }
 
     @Override
     public void rollback(SqlSession session) {
-        transaction.rollback();
+        try {
+            session.control("ROLLBACK");
+        } catch (StoreException alreadyRolledBack) {
+            // An earlier failure has already aborted the transaction.
+        }
     }
 
     /**
@@ -137,11 +146,10 @@ public final class SqliteEngine implements DatabaseDialect {
         try {
             new SqliteFileRewriter(source, file).rewrite();
             auditLogRewriter.rewrite();
-            transaction.begin();
-            journal.truncateStale();
-            transaction.persist(true);
+            // The preceding transaction has committed any journaled writes, so this empties the journal.
+            replayJournal();
         } catch (SQLException | IOException | StoreException e) {
-            transaction.rollback();
+            rollback(writer);
             throw new StoreUnavailableException("cannot rewrite the SQLite files to purge erased data", e);
         }
     }
@@ -157,7 +165,6 @@ public final class SqliteEngine implements DatabaseDialect {
         for (int i = 0; i < READERS; i++) {
             reader().close();
         }
-        journal.close();
     }
 
     private static SQLiteDataSource source(Path file, Durability durability, Duration lockTimeout) {

@@ -1,2 +1,2 @@
-/** SQLite and PostgreSQL behind one {@code SqlSession}: connections, transactions, the journal and migrations. */
+/** SQLite and PostgreSQL behind one {@code SqlSession}: connections, transactions and migrations. */
 package health.countersign.store.engine;

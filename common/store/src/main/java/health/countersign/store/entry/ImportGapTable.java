@@ -42,7 +42,7 @@ public record ImportGapTable(SqlSession session) {
      */
     public void add(CardId card, List<ImportGap> gaps) {
         long seq = lastSeq(card);
-        session.updateAuditLog(
+        session.updateEach(
                 """
                 INSERT INTO import_gaps (card, id, origin, type, title, confidential, seq) VALUES (?, ?, ?, ?, ?, ?, ?)
                 ON CONFLICT (card, id) DO UPDATE SET origin = excluded.origin, type = excluded.type,
@@ -63,7 +63,7 @@ public record ImportGapTable(SqlSession session) {
 
     /** Hides gaps of a card, and records the user who decided that. Unknown ids are ignored. */
     public void dismiss(CardId card, List<Digest> ids, String user) {
-        session.updateAuditLog(
+        session.updateEach(
                 "UPDATE import_gaps SET dismissed_by = ? WHERE card = ? AND id = ? AND dismissed_by IS NULL",
                 ids.stream()
                         .map(id -> new Object[] {user, card.value(), id.hex()})
@@ -72,7 +72,7 @@ public record ImportGapTable(SqlSession session) {
 
     /** Removes gaps of a card, because their entries have been stored. */
     public void remove(CardId card, List<ImportGap> gaps) {
-        session.updateAuditLog(
+        session.updateEach(
                 "DELETE FROM import_gaps WHERE card = ? AND id = ?",
                 gaps.stream()
                         .map(gap -> new Object[] {card.value(), gap.id().hex()})
@@ -81,12 +81,12 @@ public record ImportGapTable(SqlSession session) {
 
     /** Removes the gaps with the given origin from all cards. */
     public void removeOrigin(Digest origin) {
-        update("DELETE FROM import_gaps WHERE origin = ?", origin.hex());
+        session.update("DELETE FROM import_gaps WHERE origin = ?", origin.hex());
     }
 
     /** Removes all gaps of a card. */
     public void removeCard(CardId card) {
-        update("DELETE FROM import_gaps WHERE card = ?", card.value());
+        session.update("DELETE FROM import_gaps WHERE card = ?", card.value());
     }
 
     /**
@@ -102,19 +102,15 @@ public record ImportGapTable(SqlSession session) {
                 .orElse(Long.MAX_VALUE);
         String delete = "DELETE FROM import_gaps WHERE card = ? AND seq < ? AND type ";
         if (erasure.header().erases().contains(Section.MEDICAL)) {
-            update(delete + "<> 'Consent'", card.value(), seq);
+            session.update(delete + "<> 'Consent'", card.value(), seq);
         }
         if (erasure.header().erases().contains(Section.CONSENT)) {
-            update(delete + "= 'Consent'", card.value(), seq);
+            session.update(delete + "= 'Consent'", card.value(), seq);
         }
     }
 
     private long lastSeq(CardId card) {
         return session.one("SELECT MAX(seq) FROM changes WHERE card = ?", row -> row.getLong(1), card.value())
                 .orElseThrow();
-    }
-
-    private void update(String sql, Object... arguments) {
-        session.updateAuditLog(sql, List.<Object[]>of(arguments));
     }
 }

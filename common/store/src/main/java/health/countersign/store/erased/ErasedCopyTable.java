@@ -23,10 +23,9 @@ public record ErasedCopyTable(SqlSession session) {
     /** Stores an erasure and the changes that it covers. Idempotent. */
     public void add(ErasedCopy erasure, Collection<ChangeId> changes) {
         String card = erasure.card().value();
-        session.updateAuditLog(
-                "INSERT INTO erased_copies (card, seq) VALUES (?, ?) ON CONFLICT DO NOTHING",
-                List.<Object[]>of(new Object[] {card, erasure.seq()}));
-        session.updateAuditLog(
+        session.update(
+                "INSERT INTO erased_copies (card, seq) VALUES (?, ?) ON CONFLICT DO NOTHING", card, erasure.seq());
+        session.updateEach(
                 "INSERT INTO erased_copy_changes (card, change_id) VALUES (?, ?) ON CONFLICT DO NOTHING",
                 changes.stream()
                         .map(change -> new Object[] {card, change.hex()})

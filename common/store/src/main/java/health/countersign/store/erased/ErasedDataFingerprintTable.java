@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Collection;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,14 +48,13 @@ final class ErasedDataFingerprintTable {
     static ErasedDataFingerprintTable openOrCreate(SqlSession session) {
         return open(session).orElseGet(() -> {
             byte[] key = Bytes.random(KEY_BYTES).array();
-            session.updateAuditLog(
-                    "INSERT INTO tombstone_key (id, secret) VALUES (1, ?)", List.<Object[]>of(new Object[] {key}));
+            session.update("INSERT INTO tombstone_key (id, secret) VALUES (1, ?)", key);
             return new ErasedDataFingerprintTable(session, key);
         });
     }
 
     void add(CardId card, Collection<String> fingerprints) {
-        session.updateAuditLog(
+        session.updateEach(
                 "INSERT INTO tombstones (hash, card) VALUES (?, ?) ON CONFLICT DO NOTHING",
                 fingerprints.stream()
                         .map(fingerprint -> new Object[] {hash(fingerprint), card.value()})

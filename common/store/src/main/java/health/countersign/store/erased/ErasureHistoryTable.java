@@ -25,7 +25,7 @@ public record ErasureHistoryTable(SqlSession session) {
         if (contains(card, erasure)) {
             return false;
         }
-        session.updateAuditLog(
+        session.updateEach(
                 "INSERT INTO erasure_history (card, erasure, section, at) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
                 sections.stream()
                         .map(section -> new Object[] {card.value(), erasure, section.wire(), at})

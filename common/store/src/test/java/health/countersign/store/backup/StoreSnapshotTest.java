@@ -30,7 +30,6 @@ class StoreSnapshotTest {
             CompletableFuture<Void> scrub;
             try (StoreSnapshot snapshot = StoreSnapshot.open(settings)) {
                 TestStoreFactory.run(database, session -> new StoreMetadata(session).put("later", "write"));
-                database.makeVisible().join();
                 assertThat(meta(snapshot))
                         .hasValueSatisfying(rows -> assertThat(rows)
                                 .startsWith("[\"name\",\"value\"]\n[")

@@ -114,7 +114,7 @@ class ErasableTablesTest {
 
             assertThat(files.map(file -> file.getFileName().toString()))
                     .as("a new file needs its step in SqliteEngine.scrub")
-                    .containsOnly("view.db", "view.db-wal", "view.db-latest", "view.db-shm", "view.db.migration");
+                    .containsOnly("view.db", "view.db-wal", "view.db-shm", "view.db.migration");
         }
     }
 

@@ -128,14 +128,11 @@ class SqliteStoreTest extends StoreContract {
         assertThat(names()).containsExactly("n1");
         write(session -> put(session, large));
 
-        assertThatThrownBy(() -> write(session -> {
-            session.control("ROLLBACK");
-            return setMaxPages(session, 1);
-        }));
+        write(session -> setMaxPages(session, 1));
 
-        assertThat(names()).containsExactly("n1");
-        assertThatThrownBy(() -> write(session -> put(session, "n2")))
+        assertThatThrownBy(() -> write(session -> put(session, large + 2)))
                 .hasCauseInstanceOf(StoreUnavailableException.class);
+        assertThat(names()).containsExactly("n1", large);
         assertThat(database.checkWritable()).as("for operators").failsWithin(Duration.ofMinutes(1));
         database.close();
         open();

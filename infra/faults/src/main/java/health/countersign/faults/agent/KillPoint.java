@@ -40,18 +40,9 @@ public enum KillPoint {
      * Kafka.
      */
     AFTER_COMMIT(Moment.BEFORE, "health.countersign.validator.writer.LaneCommitTracker", "committed"),
-    BEFORE_JOURNAL(Moment.BEFORE, "health.countersign.store.engine.WriteJournal", "append"),
-    /**
-     * The crash point at which a service's write is durable in its write-ahead journal, but not yet visible in its
-     * database.
-     */
-    AFTER_JOURNAL(Moment.AFTER, "health.countersign.store.engine.WriteJournal", "append"),
-    BEFORE_VIEW_COMMIT(Moment.BEFORE, "health.countersign.store.engine.JournaledTransaction", "commit"),
-    /**
-     * The crash point at which a service has committed a write to its database, but has not yet removed the write from
-     * its write-ahead journal.
-     */
-    AFTER_VIEW_COMMIT(Moment.AFTER, "health.countersign.store.engine.JournaledTransaction", "commit"),
+    BEFORE_VIEW_COMMIT(Moment.BEFORE, "health.countersign.store.engine.GroupCommitWriter", "persist"),
+    /** The crash point at which a service has committed a write to its database, but has not yet acknowledged it. */
+    AFTER_VIEW_COMMIT(Moment.AFTER, "health.countersign.store.engine.GroupCommitWriter", "persist"),
     /**
      * The crash point at which an event has been sent to a subscriber, but the updated cursor has not. The cursor is
      * the stream position from which the subscriber would resume.
@@ -89,7 +80,7 @@ public enum KillPoint {
     public List<ProgramKind> programs() {
         return switch (this) {
             case BEFORE_PRODUCE, AFTER_PRODUCE, BEFORE_OFFSET_COMMIT -> List.of(SERVICE, VALIDATOR);
-            case BEFORE_JOURNAL, AFTER_JOURNAL, BEFORE_VIEW_COMMIT, AFTER_VIEW_COMMIT -> List.of(SERVICE);
+            case BEFORE_VIEW_COMMIT, AFTER_VIEW_COMMIT -> List.of(SERVICE);
             case AFTER_SEND -> List.of(NOTIFICATION);
             default -> List.of(VALIDATOR);
         };
