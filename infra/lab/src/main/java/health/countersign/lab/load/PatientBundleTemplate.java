@@ -29,6 +29,9 @@ record PatientBundleTemplate(String json, ObjectNode patient, int resources, int
             Set.of("Claim", "ClaimResponse", "ExplanationOfBenefit", "Coverage", "Provenance");
 
     private static final String PLACEHOLDER = "the Patient of this copy";
+    /** Marks the first eight digits of each UUID. JSON text cannot contain this character. */
+    private static final String PREFIX_MARK = "\0";
+
     private static final Pattern UUIDS = Pattern.compile("[0-9a-f]{8}((?:-[0-9a-f]{4}){3}-[0-9a-f]{12})");
 
     /**
@@ -112,7 +115,7 @@ record PatientBundleTemplate(String json, ObjectNode patient, int resources, int
         ObjectNode patient = first.withObjectProperty("resource");
         first.put("resource", PLACEHOLDER);
         return new PatientBundleTemplate(
-                text(bundle), patient, entries.size(), claimsIn(entries).size());
+                markPrefixes(bundle), patient, entries.size(), claimsIn(entries).size());
     }
 
     /** Synthea refers in this way to providers that are in other files. */
@@ -131,11 +134,11 @@ record PatientBundleTemplate(String json, ObjectNode patient, int resources, int
         String prefix = UUID.randomUUID().toString().split("-", 2)[0];
         ObjectNode person = patient.deepCopy();
         new PatientDemographicsGenerator(ThreadLocalRandom.current()).replaceIn(person);
-        String bundle = json.replace('"' + PLACEHOLDER + '"', text(person));
-        return Buffer.buffer(UUIDS.matcher(bundle).replaceAll(prefix + "$1"));
+        String bundle = json.replace('"' + PLACEHOLDER + '"', markPrefixes(person));
+        return Buffer.buffer(bundle.replace(PREFIX_MARK, prefix));
     }
 
-    private static String text(JsonNode tree) {
-        return new String(FhirJsonCodec.bytes(tree), UTF_8);
+    private static String markPrefixes(JsonNode tree) {
+        return UUIDS.matcher(new String(FhirJsonCodec.bytes(tree), UTF_8)).replaceAll(PREFIX_MARK + "$1");
     }
 }
