@@ -83,6 +83,23 @@ abstract class RoundTripContract extends KeyEncryptionContract {
     }
 
     @Test
+    void queryByKeySeesQueuedWritesAndCanBeRepeated() throws Exception {
+        Function<SqlSession, List<String>> query = session -> Stream.of("a", "b", "c")
+                .flatMap(name ->
+                        session
+                                .listByKey("SELECT value FROM meta WHERE name = ?", row -> row.getString(1), name)
+                                .stream())
+                .toList();
+
+        List<String> inWrite = write(session -> {
+            queue(session, "a", "b", "c");
+            return query.apply(session);
+        });
+
+        assertThat(inWrite).containsExactly("a", "b", "c").isEqualTo(database.read(query));
+    }
+
+    @Test
     void repeatedQueryRunsAgainOnlyAfterItsTableMayHaveChanged() throws Exception {
         List<String> read = new ArrayList<>();
         Function<SqlSession, List<Boolean>> query = session ->

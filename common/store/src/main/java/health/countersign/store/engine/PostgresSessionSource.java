@@ -25,6 +25,10 @@ final class PostgresSessionSource extends PGSimpleDataSource {
     private static final long serialVersionUID = 1;
     private static final int PROBE_ROUNDS = 4;
 
+    /** Compresses large values with LZ4 if the server has it. The default method needs several times the CPU time. */
+    private static final String PREFER_LZ4 = "(SELECT set_config(name, 'lz4', false) FROM pg_settings"
+            + " WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals))";
+
     private final TreeMap<String, String> parameters;
     private volatile int latestProcess;
 
@@ -37,7 +41,7 @@ final class PostgresSessionSource extends PGSimpleDataSource {
     public Connection getConnection(String user, String password) throws SQLException {
         Connection connection = super.getConnection(user, password);
         try (PreparedStatement configure = connection.prepareStatement(
-                "SELECT pg_backend_pid()" + ", set_config(?, ?, false)".repeat(parameters.size()))) {
+                "SELECT pg_backend_pid(), " + PREFER_LZ4 + ", set_config(?, ?, false)".repeat(parameters.size()))) {
             int index = 1;
             for (Map.Entry<String, String> parameter : parameters.entrySet()) {
                 configure.setString(index++, parameter.getKey());

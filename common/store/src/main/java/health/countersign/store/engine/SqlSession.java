@@ -79,6 +79,20 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /**
+     * Works like {@link #list} for a frequent join that starts from one key, so that its best plan does not depend on
+     * the arguments. In a growing store, PostgreSQL would plan it on every call, which costs more than running it.
+     */
+    public <T> List<T> listByKey(String sql, RowMapper<T> row, Object... arguments) {
+        if (!postgres) {
+            return list(sql, row, arguments);
+        }
+        statements.queue("SET LOCAL plan_cache_mode = force_generic_plan");
+        List<T> rows = list(sql, row, arguments);
+        statements.queue("SET LOCAL plan_cache_mode TO DEFAULT");
+        return rows;
+    }
+
+    /**
      * Runs a query for many values with few statements, and returns the rows of all of them. The rows of any one value
      * are in the order of the query.
      *

@@ -140,7 +140,7 @@ public record EntryTable(SqlSession session) {
 
     /** Returns the entries of a change. The list is empty if this organization cannot read the change. */
     public List<EntryVersion> of(ChangeId change) {
-        return session.list(
+        return session.listByKey(
                 "SELECT " + COLUMNS + " FROM proposals p JOIN entries e ON e.ord = p.ord WHERE p.change_id = ?"
                         + " ORDER BY e.place",
                 EntryTable::row,
@@ -149,7 +149,7 @@ public record EntryTable(SqlSession session) {
 
     /** Works like {@link #of}, but does not read the entries' bodies. */
     public List<EntryKey> keys(ChangeId change) {
-        return session.list(
+        return session.listByKey(
                 "SELECT e.place, e.section, e.type, e.id FROM proposals p JOIN entries e ON e.ord = p.ord"
                         + " WHERE p.change_id = ? ORDER BY e.place",
                 row -> new EntryKey(row.getInt(1), Section.of(row.getString(2)), row.getString(3), row.getString(4)),
@@ -210,7 +210,7 @@ public record EntryTable(SqlSession session) {
     }
 
     public List<EntryVersion> current(CardId card, String type) {
-        return session.list(CURRENT + " AND c.type = ?", EntryTable::row, card.value(), type);
+        return session.listByKey(CURRENT + " AND c.type = ?", EntryTable::row, card.value(), type);
     }
 
     /** Returns the restricted medical entries of a card that are either committed and current, or undecided. */
@@ -235,7 +235,7 @@ public record EntryTable(SqlSession session) {
 
     /** Works like {@link #current(CardId, String)}, but does not read the entries' bodies. */
     public List<VersionLocation> currentLocations(CardId card, String type) {
-        return session.list(
+        return session.listByKey(
                 "SELECT c.id, p.change_id, c.place FROM current_entries c JOIN proposals p ON p.ord = c.ord"
                         + " WHERE c.card = ? AND c.type = ?",
                 row -> new VersionLocation(row.getString(1), new ChangeId(row.getString(2)), row.getInt(3)),
@@ -271,7 +271,7 @@ public record EntryTable(SqlSession session) {
      * can be in undecided proposals, so code that runs for every change must not read all of them.
      */
     public List<EntryVersion> proposed(CardId card, String type, boolean includeSubmitted) {
-        return session.list(
+        return session.listByKey(
                 PROPOSED + " AND e.type = ?" + IN_ORDER,
                 EntryTable::row,
                 card.value(),

@@ -37,7 +37,7 @@ public record PatientIndex(SqlSession session) {
     }
 
     private List<CardId> cards(PatientIdOrIdentifierKey key, Optional<CardId> after, int limit, String states) {
-        return session.list(
+        return session.listByKey(
                 "SELECT DISTINCT e.card FROM patient_index i JOIN entries e ON e.ord = i.ord AND e.place = i.place"
                         + " JOIN proposals p ON p.ord = e.ord LEFT JOIN current_entries c"
                         + " ON c.card = e.card AND c.type = e.type AND c.id = e.id AND c.ord = e.ord"

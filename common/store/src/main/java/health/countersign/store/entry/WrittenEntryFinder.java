@@ -26,7 +26,7 @@ public record WrittenEntryFinder(SqlSession session) {
 
     /** Returns the entries in the order in which the change lists them. */
     public List<WrittenEntry> of(ChangeId change) {
-        return session.list(
+        return session.listByKey(
                 QUERY,
                 row -> new WrittenEntry(CurrentResourceVersion.row(row), row.getLong(9), row.getBoolean(10)),
                 change.hex());

@@ -4,8 +4,10 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.store.engine.SqlSession;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,12 +147,16 @@ public record TouchVersionTable(SqlSession session) {
     public void commit(Proposal proposal) {
         String card = proposal.header().card().value();
         String change = proposal.id().hex();
-        session.insertAll(
-                "INSERT INTO current_touches (card, touch, change_id) VALUES (?, ?, ?)"
-                        + " ON CONFLICT (card, touch) DO UPDATE SET change_id = excluded.change_id",
-                proposal.header().touches().stream()
-                        .map(touch -> new Object[] {card, touch.key().hex(), change})
-                        .toList());
+        List<Object[]> created = new ArrayList<>();
+        List<Object[]> updated = new ArrayList<>();
+        for (Touch touch : proposal.header().touches()) {
+            (touch.base().isEmpty() ? created : updated)
+                    .add(new Object[] {card, touch.key().hex(), change});
+        }
+        String insert = "INSERT INTO current_touches (card, touch, change_id) VALUES (?, ?, ?)";
+        // A change is valid only if each item without a base has no row here.
+        session.insertNew(insert, created);
+        session.insertAll(insert + " ON CONFLICT (card, touch) DO UPDATE SET change_id = excluded.change_id", updated);
         session.queueUpdate("DELETE FROM pending_touches WHERE card = ? AND change_id = ?", card, change);
     }
 
