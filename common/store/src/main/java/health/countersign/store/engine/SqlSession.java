@@ -79,7 +79,7 @@ public final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * Works like {@link #list} for a frequent join that starts from one key, so that its best plan does not depend on
+     * Works like {@link #list} for a frequent query that starts from one key, so that its best plan does not depend on
      * the arguments. In a growing store, PostgreSQL would plan it on every call, which costs more than running it.
      */
     public <T> List<T> listByKey(String sql, RowMapper<T> row, Object... arguments) {

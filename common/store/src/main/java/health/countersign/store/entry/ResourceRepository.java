@@ -209,9 +209,8 @@ public record ResourceRepository(SqlSession session) {
 
     /** Returns all entries of one type on a card. */
     public List<CurrentResourceVersion> ofCard(CardId card, String type) {
-        // The subquery hides the type from PostgreSQL, which would otherwise plan the query again for each rare type.
-        return session.list(
-                SELECT + "WHERE r.card = ? AND r.type = (SELECT ?)", CurrentResourceVersion::row, card.value(), type);
+        return session.listByKey(
+                SELECT + "WHERE r.card = ? AND r.type = ?", CurrentResourceVersion::row, card.value(), type);
     }
 
     /** Returns up to {@code limit} cards that have a Claim, in ascending order, starting after the given card. */
