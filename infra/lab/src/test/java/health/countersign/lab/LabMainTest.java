@@ -42,6 +42,7 @@ class LabMainTest extends HelpTextTest {
     void suggestsUpForDirectoryWithoutConsortium(@TempDir Path directory) {
         run("card", "x", "--dir", directory.toString())
                 .is(ExitCode.UNREACHABLE, "or start one there: countersign up --dir " + directory);
+        run("load", "--dir", directory.toString()).is(ExitCode.UNREACHABLE, "no consortium has been started");
     }
 
     @Test

@@ -193,7 +193,14 @@ public final class LoadCommand extends ConsoleCommand {
             if (organizations.isPresent()) {
                 throw CommandFailure.usage("use either --organizations or --dir, not both");
             }
-            return measure(console, settings, new ConsortiumDirectoryLayout(directory), Optional.empty());
+            ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
+            if (!Files.exists(files.addresses())) {
+                throw CommandFailure.unreachable(
+                        "no consortium has been started in %s; choose another directory with --dir"
+                                .formatted(directory),
+                        null);
+            }
+            return measure(console, settings, files, Optional.empty());
         }
         FoundingTerms founders = founders();
         Path tempDirectory = Files.createTempDirectory("countersign-load-");
