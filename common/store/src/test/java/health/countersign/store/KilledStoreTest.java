@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -55,6 +56,10 @@ class KilledStoreTest {
 
     @Test
     void recoversEveryAcknowledgedWriteExactlyOnce() throws Exception {
+        try (Database after = open(crashSnapshot())) {
+            Optional<String> first = after.read(session -> new StoreMetadata(session).get("a"));
+            assertThat(first).contains("0");
+        }
         Random random = new Random(7);
         int acknowledged = 0;
         for (int run = 0; run < 8; run++) {

@@ -75,7 +75,8 @@ abstract class RoundTripContract extends KeyEncryptionContract {
                 .toList();
 
         List<String> stored = write(session -> {
-            session.insertNew("INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?)", rows);
+            session.insertNew(
+                    "INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?)", " ON CONFLICT DO NOTHING", rows);
             return session.list("SELECT key FROM resource_keys ORDER BY key", row -> row.getString(1));
         });
 

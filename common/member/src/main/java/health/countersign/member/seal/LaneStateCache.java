@@ -83,8 +83,8 @@ final class LaneStateCache {
     /**
      * Runs a function on the current state of the lane.
      *
-     * @param complete true if the database session is guaranteed to see all writes so far; false if it may be reading
-     *     from an older snapshot
+     * @param complete true to reload the cache unless it matches the session's snapshot; false to also accept a cache
+     *     that is ahead of the snapshot
      */
     synchronized <T> T withState(SqlSession session, boolean complete, Function<LaneState, T> action) {
         for (Step step = steps.poll(); step != null; step = steps.poll()) {

@@ -268,6 +268,7 @@ public final class GroupCommitWriter implements AutoCloseable {
         }
     }
 
+    /** Commits a group. The fault tests halt the process on entry to this method and on exit from it. */
     private void persist(SqlSession session) {
         engine.commit(session, this::rejectQueued);
     }

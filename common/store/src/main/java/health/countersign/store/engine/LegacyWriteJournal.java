@@ -34,8 +34,8 @@ record LegacyWriteJournal(Path path) {
     private static final int BYTES = 3;
 
     /**
-     * Repeats the uncommitted writes at the start of a transaction that holds the write lock. If there are none, as
-     * after that transaction's commit, it empties the file.
+     * Repeats the uncommitted writes at the start of a transaction that holds the write lock. Removes all
+     * other data from the file, so the next transaction empties it.
      */
     void replay(SqlSession session) {
         if (path.toFile().length() == 0) {
@@ -49,9 +49,7 @@ record LegacyWriteJournal(Path path) {
                 decode(group).forEach(write -> repeat(session, write));
                 end += HEADER_BYTES + group.length;
             }
-            if (end == 0) {
-                file.truncate(0).force(true);
-            }
+            file.truncate(end).force(true);
         } catch (IOException e) {
             throw new StoreUnavailableException("cannot read the read model's write journal", e);
         }

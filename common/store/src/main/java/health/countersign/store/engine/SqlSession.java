@@ -283,13 +283,15 @@ public final class SqlSession implements AutoCloseable {
     /**
      * Works like {@link #insertAll} for rows whose keys the table cannot contain yet. Equal rows are inserted once.
      * PostgreSQL then saves an index lookup and a log record for each row, compared with {@code ON CONFLICT}.
+     *
+     * @param onConflict the clause to append if the rows are inserted one by one
      */
-    public void insertNew(String sql, List<Object[]> rows) {
+    public void insertNew(String sql, String onConflict, List<Object[]> rows) {
         if (postgres && rows.size() > 1) {
             queueUpdate(
                     PostgresArrays.insertFromArrays(sql, "SELECT DISTINCT"), PostgresArrays.columns(connection, rows));
         } else {
-            insertAll(sql + " ON CONFLICT DO NOTHING", rows);
+            insertAll(sql + onConflict, rows);
         }
     }
 

@@ -71,7 +71,7 @@ public final class SqliteEngine implements DatabaseDialect {
     @Override
     public void migrate() throws IOException {
         if (hasTables()) {
-            // Replay any writes that a killed process left in the journal file. This must precede the migration,
+            // Replay any writes that an earlier release left in its journal. This must precede the migration,
             // because those writes expect the old schema.
             replayJournal();
         }
@@ -146,7 +146,7 @@ public final class SqliteEngine implements DatabaseDialect {
         try {
             new SqliteFileRewriter(source, file).rewrite();
             auditLogRewriter.rewrite();
-            // The preceding transaction has committed any journaled writes, so this empties the journal.
+            // This removes the committed writes from the journal of an earlier release.
             replayJournal();
         } catch (SQLException | IOException | StoreException e) {
             rollback(writer);

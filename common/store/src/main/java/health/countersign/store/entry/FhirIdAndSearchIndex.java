@@ -114,7 +114,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
             patient(card, entry).ifPresent(matches::add);
         }
         if (justCommitted) {
-            session.insertNew(INSERT_KEY, keys);
+            session.insertNew(INSERT_KEY, UNLESS_PRESENT, keys);
         } else {
             session.insertAll(INSERT_KEY + UNLESS_PRESENT, keys);
         }

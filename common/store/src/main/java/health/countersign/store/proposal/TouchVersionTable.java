@@ -154,9 +154,10 @@ public record TouchVersionTable(SqlSession session) {
                     .add(new Object[] {card, touch.key().hex(), change});
         }
         String insert = "INSERT INTO current_touches (card, touch, change_id) VALUES (?, ?, ?)";
+        String orReplace = " ON CONFLICT (card, touch) DO UPDATE SET change_id = excluded.change_id";
         // A change is valid only if each item without a base has no row here.
-        session.insertNew(insert, created);
-        session.insertAll(insert + " ON CONFLICT (card, touch) DO UPDATE SET change_id = excluded.change_id", updated);
+        session.insertNew(insert, orReplace, created);
+        session.insertAll(insert + orReplace, updated);
         session.queueUpdate("DELETE FROM pending_touches WHERE card = ? AND change_id = ?", card, change);
     }
 
