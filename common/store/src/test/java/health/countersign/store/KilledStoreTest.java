@@ -187,7 +187,7 @@ class KilledStoreTest {
         assertThatThrownBy(() -> open(snapshot)).hasMessageContaining("Delete the database");
     }
 
-    /** Writes the journal of a killed 0.4.0 service. Each group runs the statement once for every argument. */
+    /** Writes a journal in the format of release 0.4.0. Each group contains the statement once per argument. */
     private void writeJournal(int groups, String sql, String... arguments) throws IOException {
         long commit = 41;
         TestStoreFactory.run(database, session -> new StoreMetadata(session).put("commits", commit));

@@ -24,7 +24,7 @@ public interface DatabaseDialect extends AutoCloseable {
     void begin(SqlSession writer);
 
     /**
-     * Makes the transaction durable and visible. If this method throws, all of its writes are discarded.
+     * Makes the transaction durable and visible. If this method throws, the read model is unchanged.
      *
      * @param onUnknown called after each failed attempt to find out whether a commit with an unknown outcome succeeded
      */

@@ -105,8 +105,7 @@ public record PostgresConnections(PostgresSettings settings, Duration maxLockWai
                 Map.of(
                         SEARCH_PATH,
                         settings.schema() + "," + settings.auditSchema(),
-                        // The queries join through indexes. Only estimating a merge join already costs several index
-                        // lookups.
+                        // The queries need no merge joins, and planning one costs several index lookups.
                         "enable_mergejoin",
                         "off",
                         "statement_timeout",

@@ -29,7 +29,7 @@ public enum WorkKind {
         return heading;
     }
 
-    /** Returns NaN for every quantity, as the result of a failed measurement. */
+    /** Returns the counts of a failed measurement, which are all NaN. */
     static Map<WorkKind, Double> unknown() {
         Map<WorkKind, Double> counts = new EnumMap<>(WorkKind.class);
         EnumSet.allOf(WorkKind.class).forEach(kind -> counts.put(kind, Double.NaN));

@@ -31,7 +31,7 @@ final class BatchLinger {
         }
     }
 
-    /** Returns how much longer a batch that is otherwise due should wait.  */
+    /** Returns how much longer a batch that is otherwise due should wait. */
     long remainingMillis(Predicate<ChangeId> underReview, long now) {
         expectedUntil.keySet().removeIf(underReview.negate());
         deadline = Math.min(deadline, now + MAX_MILLIS);
