@@ -38,7 +38,9 @@ public record Criterion(SearchParameter parameter, String modifier, List<String>
             Criterion criterion = new Criterion(
                     parameter, parts.length > 1 ? parts[1] : "", SearchValueSyntax.alternatives(value), false);
             criterion.check();
-            return criterion;
+            // Search values must have the form of the indexed values. PostgreSQL also rejects NUL in a query.
+            return criterion.withValues(
+                    criterion.values.stream().map(IndexedSearchValues::sanitize).toList());
         });
     }
 

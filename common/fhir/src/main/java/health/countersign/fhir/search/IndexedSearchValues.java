@@ -175,7 +175,7 @@ public record IndexedSearchValues(String text) {
      * Replaces each control character and unpaired surrogate with a space, because some databases reject these
      * characters.
      */
-    private static String sanitize(String text) {
+    static String sanitize(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < ' ' || text.charAt(i) >= 127) {
                 return UNSAFE_CHARACTERS.matcher(text).replaceAll(" ");

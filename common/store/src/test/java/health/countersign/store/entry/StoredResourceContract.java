@@ -364,6 +364,21 @@ public abstract class StoredResourceContract extends MatchIndexContract {
                 .toList();
     }
 
+    @Test
+    void findsNameWithControlCharacters() throws Exception {
+        String body = """
+                {"resourceType": "Practitioner", "id": "p", "name": [{"family": "a\\u0000b\\nc"}]}""";
+        run(session -> new FhirIdAndSearchIndex(session, SELF)
+                .put(CARD, new CommittedEntry(1, CARD, "p", SELF, 1, "").store(session, "Practitioner", body)));
+
+        for (String parameter : List.of("family", "family:exact", "name:text")) {
+            Criterion name = Criterion.of("Practitioner", parameter, "a\0b\nc").orElseThrow();
+            List<CurrentResourceVersion> found = database.read(session -> new ResourceRepository(session)
+                    .findInRanges(GlobalIndexKeyBuilder.of("Practitioner", name).orElseThrow(), 10));
+            assertThat(found).as(parameter).singleElement().matches(resource -> resource.matches(name));
+        }
+    }
+
     private Optional<CurrentResourceVersion> find(String name) {
         return database.read(session -> new ResourceRepository(session).find("Condition", name));
     }
