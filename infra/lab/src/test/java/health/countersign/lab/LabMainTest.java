@@ -8,11 +8,17 @@ import health.countersign.app.command.HelpTextTest;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.embedded.DirectoryLock;
 import health.countersign.lab.local.LocalPostgresServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -43,6 +49,20 @@ class LabMainTest extends HelpTextTest {
         run("card", "x", "--dir", directory.toString())
                 .is(ExitCode.UNREACHABLE, "or start one there: countersign up --dir " + directory);
         run("load", "--dir", directory.toString()).is(ExitCode.UNREACHABLE, "no consortium has been started");
+    }
+
+    @Test
+    void loadReportsStoppedConsortiumAndUnknownProcess(@TempDir Path directory) throws IOException {
+        run("consortium", "init", directory.toString()).is(ExitCode.OK);
+        try (Socket notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            URI url = URI.create("http://127.0.0.1:" + notListening.getLocalPort());
+            new ProgramAddresses(url.getAuthority(), url, URI.create("ws://" + url.getAuthority()), url, Map.of())
+                    .write(new ConsortiumDirectoryLayout(directory).addresses());
+
+            run("load", "--dir", directory.toString(), "--process", "99999999")
+                    .is(ExitCode.UNREACHABLE, "countersign up --dir " + directory, "ignoring --process 99999999");
+        }
     }
 
     @Test

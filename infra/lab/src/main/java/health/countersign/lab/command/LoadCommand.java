@@ -24,6 +24,7 @@ import health.countersign.lab.local.TrialTerms;
 import health.countersign.ledger.Ed25519;
 import health.countersign.validator.stream.BatchPacingSettings;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -128,8 +129,8 @@ public final class LoadCommand extends ConsoleCommand {
             names = "--seconds",
             paramLabel = "SECONDS",
             description = "With --fhir, measure only creates, for this long, and report their number every second."
-                    + " The clients retry while the service is unavailable. --warm-up then counts seconds"
-                    + " (default: 0).")
+                    + " The clients retry while the service is unavailable, which can prolong the run by"
+                    + " three minutes. --warm-up then counts seconds (default: 0).")
     private Optional<Integer> seconds = Optional.empty();
 
     @Option(
@@ -164,7 +165,8 @@ public final class LoadCommand extends ConsoleCommand {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Directory of a running consortium. Default: start one for the measurement.")
+            description = "Directory of a running consortium, which permanently keeps the invented patients that the"
+                    + " command writes. Default: start one for the measurement.")
     private Path directory;
 
     @Option(
@@ -185,6 +187,10 @@ public final class LoadCommand extends ConsoleCommand {
     @Override
     protected int run(Console console) throws Exception {
         LoadSettings settings = settings();
+        processes.stream()
+                .filter(pid -> ProcessHandle.of(pid).isEmpty())
+                .forEach(pid ->
+                        console.note("ignoring --process %d, because no such process is running".formatted(pid)));
         importWorkload = importFolder.map(this::readPatients);
         if (directory != null) {
             if (realLedger) {
@@ -193,14 +199,7 @@ public final class LoadCommand extends ConsoleCommand {
             if (organizations.isPresent()) {
                 throw CommandFailure.usage("use either --organizations or --dir, not both");
             }
-            ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
-            if (!Files.exists(files.addresses())) {
-                throw CommandFailure.unreachable(
-                        "no consortium has been started in %s; choose another directory with --dir"
-                                .formatted(directory),
-                        null);
-            }
-            return measure(console, settings, files, Optional.empty());
+            return measureRunningConsortium(console, settings);
         }
         FoundingTerms founders = founders();
         Path tempDirectory = Files.createTempDirectory("countersign-load-");
@@ -213,6 +212,23 @@ public final class LoadCommand extends ConsoleCommand {
         } finally {
             LogConfigurator.quiet(false);
             PathUtils.deleteDirectory(tempDirectory);
+        }
+    }
+
+    private int measureRunningConsortium(Console console, LoadSettings settings) throws Exception {
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
+        if (!Files.exists(files.addresses())) {
+            throw CommandFailure.unreachable(
+                    "no consortium has been started in %s; choose another directory with --dir".formatted(directory),
+                    null);
+        }
+        try {
+            return measure(console, settings, files, Optional.empty());
+        } catch (ConnectException unavailable) {
+            throw CommandFailure.unreachable(
+                    "cannot reach the consortium: %s; if it is stopped, run: countersign up --dir %s"
+                            .formatted(unavailable.getMessage(), directory),
+                    unavailable);
         }
     }
 

@@ -39,6 +39,7 @@ public final class FhirThroughputBenchmark {
     private static final int ORDINARY_CARD = 400;
     private static final int PAGE = 100;
     private static final int BUNDLE_SIZE = 200;
+    private static final Duration OVERDUE_AFTER = Duration.ofSeconds(5);
 
     private final ConsortiumClients clients;
     private final Console console;
@@ -102,11 +103,17 @@ public final class FhirThroughputBenchmark {
         AtomicInteger created = new AtomicInteger();
         long reporter = clients.vertx()
                 .setPeriodic(1_000, id -> console.note("creates at %s so far: %,d".formatted(author(), created.get())));
+        long overdue = clients.vertx()
+                .setTimer(
+                        duration.plus(OVERDUE_AFTER).toMillis(),
+                        id -> console.note("the time is up, but %s has not completed the last requests; waiting"
+                                .formatted(author())));
         RunResult creates;
         try {
             creates = loop(concurrency, duration, () -> create.get().onSuccess(response -> created.incrementAndGet()));
         } finally {
             clients.vertx().cancelTimer(reporter);
+            clients.vertx().cancelTimer(overdue);
         }
         printResult("creates", concurrency, creates);
         console.line("%-24s %,d in %.1f s".formatted("created", creates.requests(), creates.seconds()));

@@ -10,6 +10,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -91,7 +92,9 @@ record PatientBundleTemplate(String json, ObjectNode patient, int resources, int
     }
 
     private static ObjectNode parse(byte[] file) {
-        return (ObjectNode) FhirJsonCodec.tryRead(file)
+        JsonNode json =
+                FhirJsonCodec.tryRead(file).orElseThrow(() -> new IllegalArgumentException("it is not valid JSON"));
+        return (ObjectNode) Optional.of(json)
                 .filter(tree -> Set.of("transaction", "batch")
                         .contains(tree.path("type").asText()))
                 .filter(tree ->

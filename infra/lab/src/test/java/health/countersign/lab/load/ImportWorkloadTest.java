@@ -118,5 +118,10 @@ class ImportWorkloadTest {
         assertThatThrownBy(() -> ImportWorkload.read(folder))
                 .hasMessageContaining("providers.json")
                 .hasMessageContaining("starts with a Patient");
+
+        Files.writeString(folder.resolve("providers.json"), "{\"resourceType\":");
+
+        assertThatThrownBy(() -> ImportWorkload.read(folder))
+                .hasMessageContainingAll("providers.json", "not valid JSON");
     }
 }
