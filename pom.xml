@@ -1214,10 +1214,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
@@ -1253,7 +1249,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The formatter's check, Error Prone and all tests, as CI runs them. -->
+      <!-- The formatter's check, Checkstyle, Error Prone and all tests, as CI runs them. -->
       <id>campaigns</id>
       <activation>
         <property>
@@ -1272,6 +1268,10 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
           </plugin>
         </plugins>
       </build>

@@ -19,12 +19,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that sending the same claims, responses and payments again neither adds nor reverses a posting. */
+@Tag("campaign")
 class AccountReimportTest {
     private static final String OFFICE = "billing-office";
     private static final String INSURER = "insurer";

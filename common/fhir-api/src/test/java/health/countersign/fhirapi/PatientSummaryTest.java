@@ -36,12 +36,14 @@ import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what {@code Patient/$summary} selects for different callers. */
+@Tag("campaign")
 class PatientSummaryTest {
     private static final String A = "hospital-a";
     private static final String B = "hospital-b";

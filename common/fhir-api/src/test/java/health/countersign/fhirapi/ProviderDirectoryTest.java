@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which resources go to a provider directory, and how they are found. JSON literals use single quotes. */
+@Tag("campaign")
 class ProviderDirectoryTest {
     private static final String A = "hospital-a";
     private static final String B = "hospital-b";

@@ -18,10 +18,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which entries inherit the label of a restricted entry, and which stay shared. */
+@Tag("campaign")
 class RepeatedFactTest {
     private static final String A = "hospital-a";
     private static final String B = "hospital-b";

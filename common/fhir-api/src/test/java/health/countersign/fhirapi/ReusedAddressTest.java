@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests exports that use one UUID for different resources, and exports that give one resource new UUIDs. */
+@Tag("campaign")
 class ReusedAddressTest extends NightlyExportFixture {
     private static final String CLEO = patient("Cleo", "1952-06-16");
     private static final String DAGNY = patient("Dagny", "1987-12-04");

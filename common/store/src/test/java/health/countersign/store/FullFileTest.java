@@ -10,6 +10,7 @@ import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests a SQLite store when only one of its two files (the read model and the audit log) has enough space for the next
  * commit.
  */
+@Tag("campaign")
 class FullFileTest {
     private static final CardId CARD = new CardId("11111111-1111-4111-8111-111111111111");
     private static final String LIMITED = "ulimit -f 16384 && exec \"$0\" \"$@\"";

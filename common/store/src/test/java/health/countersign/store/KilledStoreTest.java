@@ -24,11 +24,13 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
 
 /** Tests the recovery of a SQLite store whose process was killed. */
+@Tag("campaign")
 class KilledStoreTest {
     private static final String ADD = "UPDATE meta SET value = CAST(value AS INTEGER) + 1 WHERE name = ?";
     private static final int CUTS = 12;

@@ -7,11 +7,13 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import java.io.IOException;
 
 @AnalyzeClasses(packages = "health.countersign", importOptions = ArchitectureTest.WithoutTests.class)
+@ArchTag("campaign")
 class ArchitectureTest {
     @ArchTest
     static final ArchTests rules = ArchTests.in(ArchitectureRules.class);

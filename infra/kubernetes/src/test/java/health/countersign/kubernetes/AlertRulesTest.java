@@ -19,11 +19,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("campaign")
 class AlertRulesTest {
     private static final Path RULES = HelmChartRenderer.DIRECTORY.resolve("alerts.yaml");
     private static final Path TESTS = Path.of("src/test/resources");

@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the jobs that back up and restore the programs. */
+@Tag("campaign")
 class ChartBackupTest {
     private static final String NOTIFICATION = "demo-clinic-notification";
     private static final List<KubernetesObject> EVERYTHING = HelmChartRenderer.render(values("everything"));

@@ -11,10 +11,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the BigchainDB node that the chart can run for an organization. */
+@Tag("campaign")
 class ChartLedgerNodeTest {
     private static final String NODE = "demo-insurer-ledger";
     private static final String NODE_SELECTOR = "\"app.kubernetes.io/component\":\"ledger\"";

@@ -11,12 +11,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how requests reach the programs, from outside the cluster and from each other. */
+@Tag("campaign")
 class ChartRoutingTest {
     private static final String NGINX = "nginx.ingress.kubernetes.io/";
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.kubernetes.HelmChartRenderer.Command;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the unsafe values that a first installation refuses and that an existing release may keep. */
+@Tag("campaign")
 class ChartSafetyTest {
     private static final String OPEN_PORT = "demo-insurer-ledger-peers opens Tendermint's peer port";
     private static final String[] PROBLEMS = {

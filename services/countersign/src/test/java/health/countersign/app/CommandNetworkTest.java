@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that commands use the proxy, and trust the certificate authorities that the environment names. */
+@Tag("campaign")
 class CommandNetworkTest {
     private final Vertx vertx = Vertx.vertx();
     private final LoopbackHttpProxy proxy = new LoopbackHttpProxy(vertx);

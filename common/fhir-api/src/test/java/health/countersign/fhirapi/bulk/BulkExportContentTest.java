@@ -31,9 +31,11 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks which resources an export contains, and what it records in the audit log. */
+@Tag("campaign")
 class BulkExportContentTest extends BulkExportFixture {
     private static final String CLINIC = "clinic";
 

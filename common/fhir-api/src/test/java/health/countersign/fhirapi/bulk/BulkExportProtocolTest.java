@@ -8,9 +8,11 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the HTTP exchange of an export, including the requests of Inferno's Bulk Data test kit for version 2.0.0. */
+@Tag("campaign")
 class BulkExportProtocolTest extends BulkExportFixture {
     private static final String[] KICK_OFF = {"accept", "application/fhir+json", "prefer", "respond-async"};
     private static final String IG = "http://hl7.org/fhir/uv/bulkdata/";

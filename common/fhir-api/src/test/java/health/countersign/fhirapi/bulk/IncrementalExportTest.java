@@ -24,9 +24,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that an export with {@code _since} reports what has been removed, and delivers what has become visible. */
+@Tag("campaign")
 class IncrementalExportTest extends BulkExportFixture {
     private static final String CLINIC = "clinic";
     private static final String ALL = "$export";

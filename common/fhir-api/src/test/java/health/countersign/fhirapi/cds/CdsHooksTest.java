@@ -29,8 +29,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("campaign")
 class CdsHooksTest extends CdsHooksFixture {
     private static final String VIEW = "patient-view";
     private static final String SIGN = "order-sign";

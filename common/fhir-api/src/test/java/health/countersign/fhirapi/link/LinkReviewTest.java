@@ -17,12 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that a link between two cards with conflicting Patient data takes effect only after a second organization
  * confirms the link.
  */
+@Tag("campaign")
 class LinkReviewTest extends LinkedCardsFixture {
     private static final View UNCONFIRMED = View.of(1, "link-unconfirmed");
 

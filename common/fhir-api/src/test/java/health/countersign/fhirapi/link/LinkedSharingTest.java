@@ -27,11 +27,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that consents, emergency access and changes of parties apply to all linked cards of a patient. */
+@Tag("campaign")
 class LinkedSharingTest extends LinkedCardsFixture {
     private static final OrganizationId READER = new OrganizationId(CLINIC);
 

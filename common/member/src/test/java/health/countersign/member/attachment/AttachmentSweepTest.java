@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that deletion has succeeded.
  */
 @ExtendWith(VertxExtension.class)
+@Tag("campaign")
 class AttachmentSweepTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 

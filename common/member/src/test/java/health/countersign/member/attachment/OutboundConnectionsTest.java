@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that a member's clients use the proxy and trust a private certificate authority. The clients run in a child
  * JVM, because both settings apply to a whole process.
  */
+@Tag("campaign")
 class OutboundConnectionsTest {
     private static final String CONTENT = "scan";
 

@@ -12,10 +12,12 @@ import health.countersign.store.ledger.PartialCardTable;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("campaign")
 class AuditEntryReadPolicyTest extends InMemoryConsortiumTestBase {
     private static final OrganizationId OWN = new OrganizationId("hospital-a");
     private static final Set<String> PATIENT_SCOPES = Set.of("patient/*.read");

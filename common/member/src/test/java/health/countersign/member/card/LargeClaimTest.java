@@ -40,9 +40,11 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the protocol feature {@code large-claims} with claims that cite changes of the maximum size. */
+@Tag("campaign")
 class LargeClaimTest extends InMemoryConsortiumTestBase {
     private static final String OFFICE = "billing-office";
     private static final String INSURER = "insurer";

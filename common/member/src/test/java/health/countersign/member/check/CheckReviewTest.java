@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which changes to a check the other parties approve. */
+@Tag("campaign")
 class CheckReviewTest extends CheckTestBase {
     private final CheckRequest request = request("", claimLine("C100", "Doe", "Ann", "M1"), adjustment("OLD"));
 

@@ -36,9 +36,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests checks together with handovers, Consents and links of the patients' cards. */
+@Tag("campaign")
 class CheckSharingTest extends CheckTestBase {
     private static final String CLINIC = "clinic";
     private static final String RESPONSE = "0e0a1f6c-2f43-4a0e-9c0f-8f3f6f0a7b11";

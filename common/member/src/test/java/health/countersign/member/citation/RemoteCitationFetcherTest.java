@@ -30,9 +30,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a billing office fetches citations from services that are slow, outdated or behind. */
+@Tag("campaign")
 class RemoteCitationFetcherTest {
     private static final OrganizationId BILLING = new OrganizationId("billing-office");
     private static final CardId CARD = new CardId("6b1ed2a4-9c1d-4f6c-9d6f-0a1b2c3d4e5f");

@@ -62,10 +62,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("campaign")
 class OwnCopyErasureServiceTest extends InMemoryConsortiumTestBase {
     private static final String A = "hospital-a";
     private static final String B = "hospital-b";

@@ -10,8 +10,10 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.submit.Submission;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("campaign")
 class SearchIndexCacheTest extends InMemoryConsortiumTestBase {
     @Test
     void preparedEntriesGiveTheSameIndexAsThoseComputedAtTheCommit() {

@@ -34,10 +34,12 @@ import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Tests a rejection that arrives before the refusal that caused it, which is on another Kafka topic. */
+@Tag("campaign")
 class ReviewAndOutcomeRecorderTest extends InMemoryConsortiumTestBase {
 
     private final Vertx vertx = Vertx.vertx();

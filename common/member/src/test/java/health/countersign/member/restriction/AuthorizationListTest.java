@@ -23,9 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the lists of prior authorizations, both before and after their cards are indexed. */
+@Tag("campaign")
 class AuthorizationListTest extends AuthorizationReportTestBase {
     private final Vertx vertx = Vertx.vertx();
 

@@ -23,11 +23,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the review rules for prior authorizations with stored times, authors and linked cards. */
+@Tag("campaign")
 class AuthorizationReviewTest extends EvidenceTestBase {
     private static final String[] MEMBERS = {A, B, OFFICE, INSURER, SECOND};
     private static final String UPDATES_REQUEST =

@@ -18,9 +18,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a patient's authorizations are derived from the stored entries and their approvals. */
+@Tag("campaign")
 class AuthorizationTimelineTest extends AuthorizationReportTestBase {
 
     @BeforeEach

@@ -25,9 +25,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the reports on receivables and unbilled visits show to each organization. */
+@Tag("campaign")
 class BillingReportTest extends ClaimTestBase {
     private static final ReceivableQuery ALL =
             new ReceivableQuery(ReceivableList.ALL, 30, Optional.empty(), Optional.empty());

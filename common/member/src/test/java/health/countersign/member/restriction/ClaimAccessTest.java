@@ -14,9 +14,11 @@ import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests who reads and writes claims in a consortium with two insurers. */
+@Tag("campaign")
 class ClaimAccessTest extends ClaimTestBase {
     private static final String DRAFT = "'status':'draft'";
 

@@ -38,11 +38,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests who reads and approves a confidential claim and the entries that belong to it. */
+@Tag("campaign")
 class ConfidentialClaimTest extends ClaimTestBase {
     private static final String ACTIVE = "'status':'active'";
     private static final String NUMBER = "{'system':'urn:claims','value':'17'}";

@@ -44,9 +44,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests who stores escrow copies, how an author recovers from them, and how a remaining loss is reported. */
+@Tag("campaign")
 class EscrowTest extends RestrictionTestBase {
     private static final Content.Entry NOTE = labeled("R", observation("note", "final"));
     private static final Digest FILE = Digest.of(new byte[] {1});

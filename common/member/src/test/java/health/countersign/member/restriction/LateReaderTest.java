@@ -40,9 +40,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what an organization gets of an entry that was shared, and labeled before the organization got the card. */
+@Tag("campaign")
 class LateReaderTest extends RestrictionTestBase {
     private static final Content.Entry SECRET = observation("secret", "final");
     private static final Content.Entry OTHER = observation("other", "final");

@@ -12,11 +12,13 @@ import health.countersign.store.entry.SamePatientDecision;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a claim is not billed, answered or paid twice through a linked card. */
+@Tag("campaign")
 class LinkedCardBillingTest extends ClaimTestBase {
 
     private static final String[] PARTIES = {OFFICE, A, B, INSURER};

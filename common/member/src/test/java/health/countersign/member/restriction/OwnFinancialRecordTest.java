@@ -15,9 +15,11 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that an organization keeps the financial record of its own claims on a locked card, and nothing else. */
+@Tag("campaign")
 class OwnFinancialRecordTest extends BillingTestBase {
     private static final String BILLS_VISIT = "'item':[{'encounter':[{'reference':'Encounter/v1'}]}]";
 

@@ -31,9 +31,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a paused card accepts the responses and payments for its earlier claims, and nothing else. */
+@Tag("campaign")
 class PausedCardSettlementTest extends BillingTestBase {
     private static final String PAUSED = "sharing-paused";
     private static final String ACTIVE = "'status':'active'";

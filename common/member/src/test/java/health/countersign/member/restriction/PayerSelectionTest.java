@@ -13,9 +13,11 @@ import health.countersign.store.content.Content;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which insurer reads a change whose payer is not obvious. */
+@Tag("campaign")
 class PayerSelectionTest extends ClaimTestBase {
     private static final String ACTIVE = "'status':'active'";
     private static final String NUMBER = "{'system':'urn:claims','value':'17'}";

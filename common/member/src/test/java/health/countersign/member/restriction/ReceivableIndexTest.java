@@ -27,9 +27,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the lists of receivables have the same rows with their index as without it. */
+@Tag("campaign")
 class ReceivableIndexTest extends BillingTestBase {
     private final Vertx vertx = Vertx.vertx();
 

@@ -27,12 +27,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that only the requester and the payer have the evidence of a prior authorization, and that both have it. */
+@Tag("campaign")
 class RequestEvidenceTest extends EvidenceTestBase {
     @ParameterizedTest
     @CsvSource({"hospital-a, STRICT", "billing-office, LEGACY"})

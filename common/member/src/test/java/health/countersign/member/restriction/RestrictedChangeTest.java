@@ -35,9 +35,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests who can read, approve and replace the entries that are labeled restricted. */
+@Tag("campaign")
 class RestrictedChangeTest extends RestrictionTestBase {
 
     private static final Content.Entry NOTE = labeled("R", observation("note", "final"));

@@ -31,11 +31,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that accounts stay the same through handovers, Consents, emergencies and repeated imports. */
+@Tag("campaign")
 class SharedAccountTest extends BillingTestBase {
     private static final String NARRATIVE = "{'text':{'status':'generated','div':'<div>again</div>'},";
 

@@ -31,9 +31,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests exclusions and opt-outs, from the Consent to the keys that each organization gets. */
+@Tag("campaign")
 class SharingRestrictionTest extends RestrictionTestBase {
 
     @Test

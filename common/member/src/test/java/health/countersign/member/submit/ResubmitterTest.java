@@ -38,9 +38,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how an organization resubmits its proposals that ended without being approved or refused. */
+@Tag("campaign")
 class ResubmitterTest extends InMemoryConsortiumTestBase {
     private static final Duration REVIEW_TIME = Duration.ofDays(1);
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Tests HTTP requests that no client library would send. The server must respond to each one. If the server responds
  * before it has read the whole request, it must also close the connection.
  */
+@Tag("campaign")
 class RawRequestTest {
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int PINGS = 2_000_000;

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>Run more seeds with {@code -Dmodel.seeds=100}.
  */
+@Tag("campaign")
 class ReadAccessReferenceModelTest extends InMemoryConsortiumTestBase {
     private static final int STEPS = 40;
     private static final Set<String> OUTDATED_COPY = Set.of("no-longer-party", "no-longer-reader");

@@ -39,6 +39,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests how the patient record web page verifies the ledger after the consortium's members and keys have changed. No
  * server runs: the page's JavaScript reads prepared responses from a file.
  */
+@Tag("campaign")
 class AmendedRecordTest {
     private static final TestEpoch THIRD = SECOND.next(SECOND.amend()
             .joining(PHARMACY, "medical")

@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that the patient record web page and the Java verifier accept the same transactions. Covers data erasure,
  * atomic groups of changes, and organizations that read a card with the patient's consent.
  */
+@Tag("campaign")
 class ErasedRecordTest {
     private static final TestEpoch LIMITED_EPOCH =
             FIRST.next(FIRST.amend().features("handover", "numbers").agreed());

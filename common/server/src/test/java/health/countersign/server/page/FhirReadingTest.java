@@ -9,10 +9,12 @@ import health.countersign.rules.ChartScenario;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the record page's FHIR readers under Node. */
+@Tag("campaign")
 class FhirReadingTest {
     /** The table that the Java reader is also tested against. */
     private static final Path READINGS =

@@ -33,10 +33,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the Java reader and the record page read real records identically. */
+@Tag("campaign")
 class ReadingParityTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Clock CLOCK =

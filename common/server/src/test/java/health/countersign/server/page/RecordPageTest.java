@@ -30,11 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(VertxExtension.class)
+@Tag("campaign")
 class RecordPageTest {
     private static final Pattern NEEDED = Pattern.compile("(?:from |import\\(|href=|src=)['\"]([\\w./-]+\\.\\w+)['\"]");
     private static final OrganizationId CLINIC = new OrganizationId("clinic");

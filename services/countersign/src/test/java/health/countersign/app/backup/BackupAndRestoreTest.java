@@ -40,10 +40,12 @@ import org.apache.commons.io.file.PathUtils;
 import org.apache.commons.io.function.IOConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up a folder whose database and journal are open, as they are while the programs run. */
+@Tag("campaign")
 class BackupAndRestoreTest {
 
     @TempDir

@@ -12,9 +12,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how {@code countersign card} prints entries that describe one fact. */
+@Tag("campaign")
 class ReconciledCardTest {
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-12-26T17:00:00Z"), ZoneOffset.UTC);
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests how three organizations found a consortium. Each founder has its own directory, which simulates a separate
  * machine.
  */
+@Tag("campaign")
 class FoundingApartTest {
     private static final List<String> FOUNDERS = List.of("desk", "lab", "ward");
 

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends CDA documents to a gateway, which writes them with the same patient writer as HL7 v2 messages. */
+@Tag("campaign")
 class CdaDeliveryTest extends CdaDeliveryTestBase {
     private static final String ASTHMA = problem("", "195967001", "Asthma");
     private static final String CANCER = problem("", "363346000", "Cancer");

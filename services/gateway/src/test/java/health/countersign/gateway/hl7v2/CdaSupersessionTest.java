@@ -28,11 +28,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends series of documents whose entries have new ids in each export. */
+@Tag("campaign")
 class CdaSupersessionTest extends CdaDeliveryTestBase {
     private static final String MEDICATION = "MedicationStatement";
     private static final String ALLERGY = "AllergyIntolerance";

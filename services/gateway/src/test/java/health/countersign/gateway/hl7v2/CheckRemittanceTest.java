@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows a payer's checks through a gateway that serves first the payer, and then the provider. */
+@Tag("campaign")
 class CheckRemittanceTest extends CheckRemittanceTestBase {
     @Test
     void officeGetsTheWholeCheckAndTheCardOnlyItsOwnPart() {

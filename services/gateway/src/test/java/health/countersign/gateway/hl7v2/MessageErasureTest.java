@@ -27,12 +27,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the gateway applies the erasures that its organization's service reports. */
+@Tag("campaign")
 class MessageErasureTest {
     private static final String CLAIM = "ISA*00*          *00*          *ZZ*A              *ZZ*B              *260410"
             + "*0900*^*00501*000000001*0*P*:~GS*HC*A*B*20260410*0900*1*X*005010X222A1~ST*837*1~HL*1**20*1~"

@@ -23,10 +23,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a slow service delays the gateway's deliveries, but neither starves them nor gets additional work. */
+@Tag("campaign")
 class OverloadTest {
     private static final int BACKLOG = 12;
 

@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that messages never reach the wrong patient, and that routine corrections of demographics are accepted. */
+@Tag("campaign")
 class PatientIdentificationTest {
     private static final String ODILE = "Ferrante^Odile||19840517|F";
     private static final String RESULT = "OBR|1||A|Panel\rOBX|1|NM|K||7.1||||||F";

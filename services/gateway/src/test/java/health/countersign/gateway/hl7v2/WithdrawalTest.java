@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that erasing or correcting an undelivered message withdraws its undecided changes. */
+@Tag("campaign")
 class WithdrawalTest {
     @TempDir
     Path directory;

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests subscriptions across outages, restarts, restores, locks, erasures and their expiry. */
+@Tag("campaign")
 class SubscriptionRecoveryTest extends SubscriptionTestBase {
 
     @Test

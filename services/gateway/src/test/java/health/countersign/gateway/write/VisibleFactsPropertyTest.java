@@ -27,6 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Applies random HL7 v2 messages to one patient. No message may remove an allergy, a current medication or a critical
  * latest result from a clinician's view, unless it corrects, ends, repeats or postdates that fact.
  */
+@Tag("campaign")
 class VisibleFactsPropertyTest {
     private static final List<String> ALLERGENS = List.of("PEN", "LTX", "NUT");
     private static final List<String> DRUGS = List.of("WARFARIN", "INSULIN", "DIGOXIN");

@@ -29,10 +29,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests posting one transaction to a ledger node that accepts it, loses it, refuses it or is unavailable. */
+@Tag("campaign")
 class TransactionSenderTest {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 

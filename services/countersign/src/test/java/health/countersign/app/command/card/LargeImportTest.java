@@ -15,10 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code countersign submit} in a separate JVM with a small heap. */
+@Tag("campaign")
 class LargeImportTest {
     /** The program needs more than half of this heap before it has read anything. */
     private static final int HEAP_MIB = 48;

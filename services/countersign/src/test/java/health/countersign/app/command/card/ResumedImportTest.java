@@ -15,10 +15,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Interrupts {@code countersign submit} with server failures, and runs it again. */
+@Tag("campaign")
 class ResumedImportTest {
     private static final int PATIENTS = 60;
     private static final int RESOURCES = 4 * PATIENTS;

@@ -15,12 +15,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that no field, repetition, component or subcomponent is dropped silently. {@link LostValueDetector} decides
  * that by altering each value, so the check does not depend on how the mappers track their reads.
  */
+@Tag("campaign")
 class FieldAccountingTest {
 
     private static final String HEADER =

@@ -29,12 +29,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests split claims, crossovers and altered claim numbers. The claim has lines of 150 and of 2 units for 35.50. */
+@Tag("campaign")
 class ClaimMatchingTest {
 
     @RegisterExtension
