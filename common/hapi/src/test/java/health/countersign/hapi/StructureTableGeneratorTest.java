@@ -7,8 +7,10 @@ import ca.uhn.fhir.context.support.DefaultProfileValidationSupport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("campaign")
 class StructureTableGeneratorTest {
     private static final Path TABLE = Path.of("../fhir/src/main/resources/health/countersign/fhir/r4.txt");
 

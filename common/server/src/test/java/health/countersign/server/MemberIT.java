@@ -31,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MemberIT extends MemberApiTestBase {
@@ -72,6 +73,7 @@ class MemberIT extends MemberApiTestBase {
     }
 
     @Test
+    @Tag("campaign")
     void listsOwnFailedChangesUntilTheyAreCorrected() {
         String card = open(patient);
         until(() -> section("clinic", card, "identity").size() == 1);
@@ -195,6 +197,7 @@ class MemberIT extends MemberApiTestBase {
      * the request times out. This is a regression test: the database's lock timeout used to equal the request timeout.
      */
     @Test
+    @Tag("campaign")
     void busyStoreReturnsRetryAfter() throws Exception {
         String card = open(UUID.randomUUID().toString());
         CountDownLatch release = new CountDownLatch(1);

@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that each architecture rule is able to detect a violation. The classes in the {@code broken} packages violate
  * every rule on purpose.
  */
+@Tag("campaign")
 class RulesCanFailTest {
     private static final JavaClasses BROKEN = new ClassFileImporter()
             .importPackages(

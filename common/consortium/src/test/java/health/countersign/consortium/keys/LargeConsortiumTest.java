@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests consortia that are so large that only some members sign batches, and each card is shared with only some
  * members.
  */
+@Tag("campaign")
 class LargeConsortiumTest {
     private static final OrganizationId FIRST = id("hospital-001");
     private static final String COMMITTEE = "3 of (hospital-001, hospital-002, insurer-001, office-001, office-002)";

@@ -11,9 +11,11 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which entries count as another organization's, whom the cards name, and the alerts of {@code patient-view}. */
+@Tag("campaign")
 class CdsHooksSourcesTest extends CdsHooksFixture {
     private static final String ALLERGY = "AllergyIntolerance";
     private static final String ORDER = "MedicationRequest";

@@ -32,9 +32,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks which restrictions a guardian can change, at any organization and on any of the patient's cards. */
+@Tag("campaign")
 class GuardianRestrictionTest extends LinkedCardsFixture {
     private static final String WRITTEN = "written";
     private static final String ID = "0b0e7a52-5f0c-4b7e-9d59-1c2f3a4b5c6d";

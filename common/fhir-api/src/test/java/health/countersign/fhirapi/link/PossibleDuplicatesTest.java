@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that two cards with similar Patients cause a warning until a user decides whether they belong to the same
  * patient. A decision that is made at one organization applies to all organizations.
  */
+@Tag("campaign")
 class PossibleDuplicatesTest extends LinkedCardsFixture {
     private static final View WARNED = View.of(1, "possibly-same-person");
 

@@ -14,9 +14,11 @@ import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that suggestions disclose nothing about a single patient, and reach only the staff who write. */
+@Tag("campaign")
 class TermPrivacyTest extends TermsFixture {
     private static final String CODE = "86406008";
     private static final String HIV = "'code':" + concept(SNOMED, CODE, "HIV infection");

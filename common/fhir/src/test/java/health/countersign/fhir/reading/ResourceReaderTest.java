@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -76,6 +77,7 @@ class ResourceReaderTest {
     }
 
     @Test
+    @Tag("campaign")
     void malformedElementNeverMakesAReaderFailOrPrintAJavaValue() throws IOException {
         JsonNode replacements = JSON.readTree("[null, {}, [], [null], [{}], \"%s$1\", 7, 1e999, true]");
         for (JsonNode example : TABLE.path("readings")) {

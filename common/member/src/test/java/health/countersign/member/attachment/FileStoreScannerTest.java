@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(VertxExtension.class)
+@Tag("campaign")
 class FileStoreScannerTest extends InMemoryConsortiumTestBase {
     @Test
     void corruptEscrowFileIsQueuedForAnotherDownload(Vertx vertx) throws IOException {

@@ -25,9 +25,11 @@ import health.countersign.store.proposal.ReviewResponseTable.ReceivedResponse;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that an assignment is posted once, and is undone if the amount must not stay on the claim. */
+@Tag("campaign")
 class AssignmentPosterTest extends CheckTestBase {
     private static final String RESPONSE = "0e0a1f6c-2f43-4a0e-9c0f-8f3f6f0a7b11";
 

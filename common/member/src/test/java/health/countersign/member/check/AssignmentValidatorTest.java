@@ -19,11 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests to which claims a line of a check can be assigned. */
+@Tag("campaign")
 class AssignmentValidatorTest extends CheckTestBase {
     private CardId card;
     private CardId check;

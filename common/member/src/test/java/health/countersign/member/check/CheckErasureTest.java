@@ -19,11 +19,13 @@ import health.countersign.store.check.StoredLine;
 import health.countersign.store.entry.AttachmentTable;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which lines of a check an erasure reaches. */
+@Tag("campaign")
 class CheckErasureTest extends CheckTestBase {
     private final CheckRequest request = request(
             "",

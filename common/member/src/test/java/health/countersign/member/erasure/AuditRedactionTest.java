@@ -28,8 +28,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("campaign")
 class AuditRedactionTest extends InMemoryConsortiumTestBase {
     private static final OrganizationId HOSPITAL = new OrganizationId("hospital-a");
     private static final CardId OTHER_CARD = CardId.random();

@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("campaign")
 class ErasedDataCheckTest extends InMemoryConsortiumTestBase {
     private static final String PATIENT_ID = "5b0c7c5e-3d0e-4a57-9a55-0d6f3f1c2a01";
     private static final String CONDITION_ID = "5b0c7c5e-3d0e-4a57-9a55-0d6f3f1c2a02";

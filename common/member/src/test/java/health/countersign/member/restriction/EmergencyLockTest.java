@@ -33,9 +33,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the lock on a copy that was received in an emergency, and the protection of the emergency's Consent. */
+@Tag("campaign")
 class EmergencyLockTest extends RestrictionTestBase {
     private static final OrganizationId READER = new OrganizationId(CLINIC);
     private static final Instant NEXT_DAY = NOW.plus(EmergencyAccessGrant.VALIDITY);

@@ -34,10 +34,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the browser's verification modules on cards with restricted changes and exclusions. */
+@Tag("campaign")
 class RestrictedRecordVerificationTest {
     private static final CardId CARD = LedgerConsortiumFixture.card(1);
     private static final RestrictedLaneFixture CHANGES = new RestrictedLaneFixture(CARD);

@@ -27,10 +27,12 @@ import java.util.Set;
 import org.apache.commons.io.output.ThresholdingOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up a service that lacks attachment files. */
+@Tag("campaign")
 class IncompleteBackupTest {
 
     private static final List<String> OLD_BACKUPS =

@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how founders create their ledger nodes' keys and configuration. */
+@Tag("campaign")
 class FoundingLedgerNodesTest {
     private static final String DRAFT =
             "draft --id valley --out @founding.json @lab/lab.member.json @ward/ward.member.json";

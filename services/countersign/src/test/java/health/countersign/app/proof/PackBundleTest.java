@@ -18,12 +18,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that both verifiers check FHIR Bundles and excerpts, and print the same verdict. */
+@Tag("campaign")
 class PackBundleTest {
     private static final String SUMMARY = "summary.json";
     private static final String CHANGES = "changes.jsonl";

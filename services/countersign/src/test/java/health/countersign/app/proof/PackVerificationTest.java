@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that two independently written verifiers produce identical output for valid and tampered packs. */
+@Tag("campaign")
 class PackVerificationTest {
     private static final int FLIPS = 60;
 
@@ -208,7 +209,6 @@ class PackVerificationTest {
     }
 
     @Test
-    @Tag("campaign")
     void noFlippedBitIsOverlooked() throws Exception {
         Random random = new Random(11);
         for (int i = 0; i < FLIPS; i++) {
@@ -242,7 +242,6 @@ class PackVerificationTest {
     }
 
     @Test
-    @Tag("campaign")
     void theSingleFileRunsAsAScript() throws Exception {
         Path good = fixture.validPack().write(directory.resolve("good.zip"));
         Path bad = PackTamperingCase.named("too few approvals")

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class ImportPlanTest {
     private Path folder;
 
     @Test
+    @Tag("campaign")
     void splitsVeryLargePatientIntoPartsThatAllHaveThePatient() throws IOException {
         Files.writeString(folder.resolve("a.ndjson"), "{\"resourceType\":\"Patient\",\"id\":\"p\"}");
         String flag = "{\"resourceType\":\"Flag\",\"id\":\"f%d\",\"subject\":{\"reference\":\"Patient/p\"}}";

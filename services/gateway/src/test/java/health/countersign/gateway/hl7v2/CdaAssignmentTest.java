@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.util.Base64;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Assigns documents without a usable patient identifier to a stored patient. */
+@Tag("campaign")
 class CdaAssignmentTest extends CdaDeliveryTestBase {
     private static final String ID = "root=\"2.999.1\" extension=\"P1\"";
     private static final String DOCUMENT = document("", problem("", "195967001", "Asthma"));

@@ -16,10 +16,12 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a gateway reads the messages of another gateway's feed as the same record. */
+@Tag("campaign")
 class FeedRoundTripTest {
     private final VersionedServer source = new VersionedServer();
     private GatewayFixture receiver;

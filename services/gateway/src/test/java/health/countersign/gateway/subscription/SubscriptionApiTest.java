@@ -13,9 +13,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the routes for subscriptions, their validation and their access checks. */
+@Tag("campaign")
 class SubscriptionApiTest extends SubscriptionTestBase {
 
     @Test

@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -262,6 +263,7 @@ class ClaimFileTest {
     }
 
     @Test
+    @Tag("campaign")
     void randomCorruptionNeverBreaksParsingOrReporting() {
         Random random = new Random(837);
         for (int round = 0; round < 1_000; round++) {
