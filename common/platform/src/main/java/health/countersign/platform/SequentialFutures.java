@@ -6,10 +6,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Runs asynchronous steps sequentially, and stops at the first failure. */
+/**
+ * Runs asynchronous steps sequentially, and stops at the first failure. Use it instead of a recursive {@code compose}:
+ * a chain of a thousand or more futures can overflow the stack when it completes, and then never reports a result.
+ */
 public final class SequentialFutures {
     private SequentialFutures() {}
 
@@ -32,6 +37,15 @@ public final class SequentialFutures {
 
     public static <T> Future<Void> each(Collection<T> items, Function<T, Future<?>> step) {
         return map(items, item -> step.apply(item).mapEmpty()).mapEmpty();
+    }
+
+    /** Applies a step to the first value, and then to each value that the step returns, until it returns none. */
+    public static <T> Future<Void> iterate(T first, Function<T, Future<Optional<T>>> step) {
+        AtomicReference<T> current = new AtomicReference<>(first);
+        return repeat(() -> step.apply(current.get()).map(next -> {
+            next.ifPresent(current::set);
+            return next.isPresent();
+        }));
     }
 
     /** Runs a step again and again, until it returns false. Memory use does not grow with the number of steps. */

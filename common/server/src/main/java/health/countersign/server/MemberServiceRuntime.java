@@ -60,6 +60,7 @@ import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.Retransmitter;
 import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submitter;
+import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.CdsClientAuthenticator;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.auth.GatewayLocation;
@@ -98,6 +99,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -250,7 +252,7 @@ public final class MemberServiceRuntime {
                 .compose(v -> store.check(self::loadEpochs))
                 .compose(v -> reindex(FhirIdAndSearchIndex::catchUp))
                 .compose(v -> reindex(FhirIdAndSearchIndex::upgradeRows))
-                .compose(v -> indexMissingContent(Optional.empty()))
+                .compose(v -> indexMissingContent())
                 .compose(v -> LateReaderMigration.run(
                         self, store, dependencies.clock().instant()))
                 .compose(v -> {
@@ -302,14 +304,17 @@ public final class MemberServiceRuntime {
      * indexing step is repeated until it reports that no work remains.
      */
     private Future<Void> reindex(Predicate<FhirIdAndSearchIndex> step) {
-        return store.write(session -> step.test(new FhirIdAndSearchIndex(session, self.id())))
-                .compose(more -> more ? reindex(step) : Future.succeededFuture());
+        return SequentialFutures.repeat(
+                () -> store.write(session -> step.test(new FhirIdAndSearchIndex(session, self.id()))));
     }
 
-    private Future<Void> indexMissingContent(Optional<ChangeId> after) {
-        return store.write(session ->
-                        new MissingContentTable(session).backfill(after, header -> self.reads(session, header)))
-                .compose(last -> last.isPresent() ? indexMissingContent(last) : Future.succeededFuture());
+    private Future<Void> indexMissingContent() {
+        Function<Optional<ChangeId>, Future<Optional<ChangeId>>> backfill = after -> store.write(
+                session -> new MissingContentTable(session).backfill(after, header -> self.reads(session, header)));
+        return backfill.apply(Optional.empty())
+                .compose(last -> last.isPresent()
+                        ? SequentialFutures.iterate(last.get(), after -> backfill.apply(Optional.of(after)))
+                        : Future.succeededFuture());
     }
 
     /**
@@ -438,7 +443,7 @@ public final class MemberServiceRuntime {
                 retransmitter.onTruncated(lane);
             }
             if (lane == 0) {
-                indexMissingContent(Optional.empty());
+                indexMissingContent();
                 IntStream.range(1, self.document().lanes()).forEach(seals::onLaneAdvanced);
             }
         }

@@ -12,6 +12,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Streams a JSON response with its attachments inline. The content of each attachment file is put back into the {@code
@@ -53,17 +54,12 @@ public record AttachmentInliningResponseWriter(AttachmentFileService files, bool
      * buffered until the response's next write.
      */
     public Future<Void> write(StreamedResponse output, Buffer json, List<AttachmentField> replaced) {
-        Future<Void> sent = Future.succeededFuture();
-        int copied = 0;
-        for (AttachmentField attachmentField : replaced) {
-            Buffer before = json.slice(copied, attachmentField.begin());
-            sent = sent.compose(v -> attachmentField.inline()
-                    ? writeData(output.add(before), attachmentField.attachment())
-                    : Future.succeededFuture(output.add(before)).mapEmpty());
-            copied = resumeAt(attachmentField);
-        }
-        Buffer rest = json.slice(copied, json.length());
-        return sent.onSuccess(v -> output.add(rest));
+        AtomicInteger copied = new AtomicInteger();
+        return SequentialFutures.each(replaced, field -> {
+                    output.add(json.slice(copied.getAndSet(resumeAt(field)), field.begin()));
+                    return field.inline() ? writeData(output, field.attachment()) : Future.succeededFuture();
+                })
+                .onSuccess(v -> output.add(json.slice(copied.get(), json.length())));
     }
 
     /**

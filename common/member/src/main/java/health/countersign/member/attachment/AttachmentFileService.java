@@ -232,10 +232,10 @@ public final class AttachmentFileService {
     }
 
     private static Future<Void> pump(Supplier<Future<byte[]>> chunks, Function<byte[], Future<Void>> consumer) {
-        return chunks.get()
+        return SequentialFutures.repeat(() -> chunks.get()
                 .compose(chunk -> chunk.length == 0
-                        ? Future.succeededFuture()
-                        : consumer.apply(chunk).compose(v -> pump(chunks, consumer)));
+                        ? Future.succeededFuture(false)
+                        : consumer.apply(chunk).map(true)));
     }
 
     private <T> Future<T> handleReadFailure(Digest file, Throwable failure) {

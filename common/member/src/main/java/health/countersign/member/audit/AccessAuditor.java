@@ -2,6 +2,7 @@ package health.countersign.member.audit;
 
 import health.countersign.domain.CardId;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.PurposeOfUseParser;
@@ -163,12 +164,14 @@ public final class AccessAuditor {
         });
     }
 
-    private Future<Void> retry(List<AccessEvent> events, Throwable failure) {
-        return failure instanceof TransientFailure
-                ? store.delay(RETRY_MILLIS)
-                        .compose(v -> write(events))
-                        .recover(nextFailure -> retry(events, nextFailure))
-                : Future.failedFuture(failure);
+    private Future<Void> retry(List<AccessEvent> events, Throwable firstFailure) {
+        return SequentialFutures.iterate(
+                firstFailure,
+                failure -> failure instanceof TransientFailure
+                        ? store.delay(RETRY_MILLIS)
+                                .compose(v -> write(events))
+                                .transform(attempt -> Future.succeededFuture(Optional.ofNullable(attempt.cause())))
+                        : Future.failedFuture(failure));
     }
 
     /** Logs an access without its query and free text, because no erasure reaches the application log. */

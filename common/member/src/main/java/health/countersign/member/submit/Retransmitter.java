@@ -6,6 +6,7 @@ import health.countersign.domain.Header;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
@@ -16,8 +17,6 @@ import health.countersign.store.proposal.UncommittedSignedMessageRepository.Sign
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +134,7 @@ public final class Retransmitter {
     }
 
     /** Returns the messages that should be resent now. If sending a message fails, the next poll returns it again. */
-    private Deque<SignedMessage> due(List<SignedMessage> messages, Set<TopicLane> own, Set<Integer> resendLanes) {
+    private List<SignedMessage> due(List<SignedMessage> messages, Set<TopicLane> own, Set<Integer> resendLanes) {
         long now = System.nanoTime();
         backoff.track(messages, now);
         return messages.stream()
@@ -143,15 +142,15 @@ public final class Retransmitter {
                         || (!message.settled()
                                 && backoff.isDue(message, now)
                                 && own.contains(new TopicLane(Topic.PROPOSALS, message.lane()))))
-                .collect(Collectors.toCollection(ArrayDeque::new));
+                .toList();
     }
 
     /** Sends the messages one at a time, because they may be numerous and large. */
-    private Future<Void> resend(Deque<SignedMessage> due) {
-        if (due.isEmpty()) {
-            return Future.succeededFuture();
-        }
-        SignedMessage message = due.remove();
+    private Future<Void> resend(List<SignedMessage> due) {
+        return SequentialFutures.each(due, this::resend);
+    }
+
+    private Future<?> resend(SignedMessage message) {
         return store.read(session -> new UncommittedSignedMessageRepository(session).record(message))
                 .compose(record -> record.isEmpty()
                         ? Future.succeededFuture()
@@ -160,10 +159,7 @@ public final class Retransmitter {
                                 message.lane(),
                                 key(message),
                                 record.get().array()))
-                .compose(appended -> {
-                    backoff.onSent(message, System.nanoTime());
-                    return resend(due);
-                });
+                .onSuccess(appended -> backoff.onSent(message, System.nanoTime()));
     }
 
     private String key(SignedMessage message) {

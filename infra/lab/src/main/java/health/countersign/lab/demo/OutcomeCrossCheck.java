@@ -3,6 +3,7 @@ package health.countersign.lab.demo;
 import health.countersign.app.submit.EntryResult;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
+import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,20 +35,22 @@ final class OutcomeCrossCheck {
         List<String> differences = java.util.Collections.synchronizedList(new ArrayList<>());
         List<Future<Void>> workers = new ArrayList<>();
         for (int worker = 0; worker < CONCURRENCY; worker++) {
-            workers.add(checkNext(waiting, organizations.get(worker % organizations.size()), differences));
+            OrganizationId organization = organizations.get(worker % organizations.size());
+            workers.add(SequentialFutures.repeat(() -> checkNext(waiting, organization, differences)));
         }
         return Future.all(workers).map(all -> List.copyOf(differences));
     }
 
-    private Future<Void> checkNext(
+    /** Returns false if no result was left to check. */
+    private Future<Boolean> checkNext(
             ConcurrentLinkedQueue<EntryResult> waiting, OrganizationId organization, List<String> differences) {
         EntryResult result = waiting.poll();
         if (result == null) {
-            return Future.succeededFuture();
+            return Future.succeededFuture(false);
         }
         return clients.retrying()
                 .send(() -> clients.members().proposal(organization, result.change()))
-                .compose(reply -> {
+                .map(reply -> {
                     String state = reply.isSuccess()
                             ? reply.json().getString("state", "?")
                             : reply.problem().toString();
@@ -57,7 +60,7 @@ final class OutcomeCrossCheck {
                                                 + " %s")
                                         .formatted(organization, result.change(), state));
                     }
-                    return checkNext(waiting, organization, differences);
+                    return true;
                 });
     }
 }

@@ -2,10 +2,12 @@ package health.countersign.lab.load;
 
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Transaction;
+import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Measures how much data has been written to the lanes of a ledger since this instance was created. */
 final class LedgerUsageMeter {
@@ -49,20 +51,26 @@ final class LedgerUsageMeter {
         List<Future<LedgerUsage>> each = new ArrayList<>();
         for (int lane = 0; lane < lanes.size(); lane++) {
             String startId = heads.get(lane);
-            each.add(ledger.head(lanes.get(lane)).compose(head -> sumBackTo(head, startId, new LedgerUsage(0, 0))));
+            each.add(ledger.head(lanes.get(lane)).compose(head -> sumBackTo(head, startId)));
         }
         return Future.all(each)
                 .map(all -> all.<LedgerUsage>list().stream().reduce(new LedgerUsage(0, 0), LedgerUsage::plus));
     }
 
-    private Future<LedgerUsage> sumBackTo(Optional<Transaction> from, String startId, LedgerUsage sum) {
-        if (from.isEmpty() || from.get().id().equals(startId)) {
-            return Future.succeededFuture(sum);
+    private Future<LedgerUsage> sumBackTo(Optional<Transaction> head, String startId) {
+        AtomicReference<LedgerUsage> sum = new AtomicReference<>(new LedgerUsage(0, 0));
+        if (head.isEmpty()) {
+            return Future.succeededFuture(sum.get());
         }
-        Transaction tx = from.get();
-        LedgerUsage more = sum.plus(new LedgerUsage(1, tx.bytes().length));
-        return tx.parent().isEmpty()
-                ? Future.succeededFuture(more)
-                : ledger.find(tx.parent().get().transactionId()).compose(parent -> sumBackTo(parent, startId, more));
+        return SequentialFutures.iterate(head.get(), tx -> {
+                    if (tx.id().equals(startId)) {
+                        return Future.succeededFuture(Optional.empty());
+                    }
+                    sum.accumulateAndGet(new LedgerUsage(1, tx.bytes().length), LedgerUsage::plus);
+                    return tx.parent().isEmpty()
+                            ? Future.succeededFuture(Optional.empty())
+                            : ledger.find(tx.parent().get().transactionId());
+                })
+                .map(done -> sum.get());
     }
 }

@@ -5,6 +5,7 @@ import health.countersign.app.submit.EntryResult.State;
 import health.countersign.client.Response;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.platform.SequentialFutures;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.ResourceSectionTable;
 import io.vertx.core.Future;
@@ -139,13 +140,18 @@ final class RelatedPatientsSubmitter {
     }
 
     private Future<PartOutcome> sendRemaining() {
-        dropEntriesWithoutPatient();
-        if (waiting.isEmpty()) {
-            return Future.succeededFuture(new PartOutcome(outcomes, lastChanges, serviceFailed));
-        }
-        BatchBundle bundle = nextBundle();
-        return (wouldPublishMedication(bundle) ? sendToPatientsCard(bundle) : send(bundle, Optional.empty()))
-                .compose(v -> sendRemaining());
+        return SequentialFutures.repeat(() -> {
+                    dropEntriesWithoutPatient();
+                    if (waiting.isEmpty()) {
+                        return Future.succeededFuture(false);
+                    }
+                    BatchBundle bundle = nextBundle();
+                    return (wouldPublishMedication(bundle)
+                                    ? sendToPatientsCard(bundle)
+                                    : send(bundle, Optional.empty()))
+                            .map(true);
+                })
+                .map(done -> new PartOutcome(outcomes, lastChanges, serviceFailed));
     }
 
     private Future<Void> send(BatchBundle bundle, Optional<CardId> card) {

@@ -2,6 +2,7 @@ package health.countersign.app.verify;
 
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.Transaction;
+import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -60,27 +61,19 @@ public record BlockScanner(Ledger ledger) {
 
     /** Passes every block to the consumer in ledger order, and reports the number of blocks read so far. */
     public Future<Void> blocks(Range range, Consumer<Ledger.Block> consumer, LongConsumer blocksRead) {
-        return read(new ArrayDeque<>(), range.first(), range, consumer, blocksRead);
-    }
-
-    private Future<Void> read(
-            Deque<Future<Optional<Ledger.Block>>> window,
-            long next,
-            Range range,
-            Consumer<Ledger.Block> consumer,
-            LongConsumer blocksRead) {
-        long height = next;
-        while (height <= range.last() && window.size() < IN_FLIGHT) {
-            window.add(ledger.block(height++));
-        }
-        if (window.isEmpty()) {
-            return Future.succeededFuture();
-        }
-        long following = height;
-        return window.remove().compose(block -> {
-            block.ifPresent(consumer);
-            blocksRead.accept(following - window.size() - range.first());
-            return read(window, following, range, consumer, blocksRead);
+        Deque<Future<Optional<Ledger.Block>>> window = new ArrayDeque<>();
+        return SequentialFutures.iterate(range.first(), height -> {
+            if (height > range.last()) {
+                return Future.succeededFuture(Optional.empty());
+            }
+            while (height + window.size() <= range.last() && window.size() < IN_FLIGHT) {
+                window.add(ledger.block(height + window.size()));
+            }
+            return window.remove().map(block -> {
+                block.ifPresent(consumer);
+                blocksRead.accept(height - range.first() + 1);
+                return Optional.of(height + 1);
+            });
         });
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.delivery.MemberServiceConnection.Reply;
 import health.countersign.gateway.journal.MessageState;
+import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -113,10 +114,12 @@ final class FhirServerClient implements FhirServer {
                         "application/x-www-form-urlencoded",
                         Buffer.buffer(form),
                         Map.of())
-                .compose(reply -> consumePages(type, reply, consumer));
+                .compose(first -> SequentialFutures.iterate(first, reply -> consumePage(type, reply, consumer)));
     }
 
-    private Future<Void> consumePages(String type, Reply reply, Function<List<ObjectNode>, Future<Boolean>> consumer) {
+    /** Passes one page to the consumer, and fetches the next page if the consumer wants more. */
+    private Future<Optional<Reply>> consumePage(
+            String type, Reply reply, Function<List<ObjectNode>, Future<Boolean>> consumer) {
         List<ObjectNode> found = new ArrayList<>();
         JsonNode page = requireSuccess(reply);
         page.path("entry").forEach(entry -> {
@@ -135,8 +138,8 @@ final class FhirServerClient implements FhirServer {
                 .map(url -> "/fhir/" + type + url.substring(url.indexOf('?')));
         return consumer.apply(found)
                 .compose(wantsMore -> wantsMore && next.isPresent()
-                        ? service.get(next.get()).compose(later -> consumePages(type, later, consumer))
-                        : Future.succeededFuture());
+                        ? service.get(next.get()).map(Optional::of)
+                        : Future.succeededFuture(Optional.empty()));
     }
 
     @Override

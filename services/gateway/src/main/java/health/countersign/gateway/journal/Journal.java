@@ -399,14 +399,14 @@ public final class Journal {
      * awaits a review is retained until it has been reviewed.
      */
     public Future<Void> eraseOld() {
-        return erase(
+        return SequentialFutures.repeat(() -> erase(
                         () -> messages.where(
                                 "details IS NOT NULL AND changed <= ? AND +state IN ('delivered', 'rejected') AND NOT "
                                         + MessageRepository.NEEDS_REVIEW + " LIMIT ?",
                                 clock.millis() - retention.toMillis(),
                                 ERASE_BATCH_SIZE),
                         Optional.empty())
-                .compose(erased -> erased < ERASE_BATCH_SIZE ? Future.succeededFuture() : eraseOld());
+                .map(erased -> erased >= ERASE_BATCH_SIZE));
     }
 
     private Future<Integer> erase(Supplier<List<JournalEntry>> selection, Optional<SenderNotice> notice) {
