@@ -12,17 +12,21 @@ import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.client.OutcomeCollector;
 import health.countersign.lab.run.LabProgramKind;
 import health.countersign.lab.years.MemberApiDriver.Card;
+import health.countersign.postgres.PostgresServer;
 import health.countersign.processes.LongRunning;
+import health.countersign.processes.TestPrerequisiteCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -35,10 +39,14 @@ import org.junit.jupiter.api.io.TempDir;
 @LongRunning
 class ConsortiumUpgradeIT {
     private static final int CHANGES_PER_STEP = 5;
+    private static final List<String> WITH_POSTGRES_AND_GATEWAY = List.of("clinic", "ward");
 
     private final Vertx vertx = Vertx.vertx();
     private final OutcomeCollector outcomes = new OutcomeCollector();
     private final Map<String, BackgroundSubmitter> load = new HashMap<>();
+    private final Map<String, GatewayUpgradeScenario> gateways = new HashMap<>();
+    private final List<SharingRulesScenario> sharingRules = new ArrayList<>();
+    private final ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;
@@ -47,49 +55,109 @@ class ConsortiumUpgradeIT {
     private EarlierRelease release;
     private UpgradeRollout rollout;
     private Card shared;
+    private PostgresServer postgres;
 
     @AfterEach
-    void stopClients() {
+    void stopClientsAndPrograms() {
         load.values().forEach(BackgroundSubmitter::close);
+        gateways.values().forEach(GatewayUpgradeScenario::close);
+        if (release != null) {
+            release.close();
+            consortium.close();
+        }
+        if (postgres != null) {
+            postgres.delete();
+        }
+        infrastructure.close();
         await(vertx.close());
     }
 
     @Test
     void upgradeFrom030UnderLoadLosesNothingAndOldClientsKeepWorking() throws Exception {
-        upgradeUnderLoad("9781805c", "relocation");
+        found("9781805c");
+        startEarlierRelease();
+        startLoad();
+
+        upgradeValidatorsAndWard();
+        upgrade("lab", LabProgramKind.MEDICAL);
+        upgrade("clinic", LabProgramKind.MEDICAL);
+        enableNewFeatures("relocation");
+
+        assertOldClientsWork();
+        assertNothingLost();
+        assertPacksAndLedgerVerify();
     }
 
     @Test
-    void upgradeFrom040UnderLoadLosesNothingAndOldClientsKeepWorking() throws Exception {
-        upgradeUnderLoad("41ea2709", "large-claims");
+    void upgradeFrom040UnderLoadLosesNothingAndOldClientsKeepWorking(@TempDir Path postgresDirectory) throws Exception {
+        found("41ea2709", "billing", "insurance");
+        addPostgresAndGateways(postgresDirectory);
+        startEarlierRelease();
+        recordSharingRules();
+        for (String id : WITH_POSTGRES_AND_GATEWAY) {
+            gateways.put(id, new GatewayUpgradeScenario(consortium, release, rollout, id));
+        }
+        assertGatewaysAndSharingRulesWork();
+        rollout.backUp();
+        startLoad();
+
+        upgradeValidatorsAndWard();
+        assertGatewaysAndSharingRulesWork();
+        gateways.get("ward").upgrade();
+        new KilledServiceScenario(consortium, rollout, "lab").killAndUpgrade();
+        awaitMoreChanges();
+        assertGatewaysAndSharingRulesWork();
+        upgrade("clinic", LabProgramKind.MEDICAL);
+        gateways.get("clinic").upgrade();
+        assertGatewaysAndSharingRulesWork();
+        enableNewFeatures("large-claims");
+        assertGatewaysAndSharingRulesWork();
+
+        assertOldClientsWork();
+        assertNothingLost();
+        for (GatewayUpgradeScenario gateway : gateways.values()) {
+            gateway.assertDeliveredOnce(consortium.driver("lab"));
+        }
+        assertPacksAndLedgerVerify();
     }
 
-    private void upgradeUnderLoad(String commit, String newFeature) throws Exception {
+    private void found(String commit, String... moreSections) {
         LogConfigurator.quiet(false);
-        try (ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
-                MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure);
-                EarlierRelease earlier = new EarlierRelease(commit)) {
-            consortium = founded;
-            release = earlier;
-            rollout = new UpgradeRollout(consortium, release);
-            rollout.found(infrastructure);
-            enableFeaturesOfEarlierRelease();
-            startLoad();
-            assertOldClientsWork();
-            release.succeed(root, export("before.zip", infrastructure));
+        consortium = new MultiHostConsortium(root, infrastructure);
+        release = new EarlierRelease(commit);
+        rollout = new UpgradeRollout(consortium, release);
+        rollout.found(moreSections);
+    }
 
-            upgradeOneProgramAtATime();
-            enableNewFeatures(newFeature);
-            assertThat(consortiumStatus()).doesNotContain("not enabled");
-            awaitMoreChanges();
-
-            assertOldClientsWork();
-            assertNothingLost();
-            consortium.succeed(export("after.zip", infrastructure));
-            consortium.succeed("verify --consortium @lab/consortium.json --pack @before.zip");
-            consortium.succeed("verify --consortium @lab/consortium.json --pack @after.zip");
-            consortium.succeed("verify --consortium @lab/consortium.json --ledger " + infrastructure.ledger());
+    private void addPostgresAndGateways(Path postgresDirectory) throws IOException {
+        postgres = TestPrerequisiteCheck.require(() -> PostgresServer.start(postgresDirectory));
+        for (String id : WITH_POSTGRES_AND_GATEWAY) {
+            rollout.usePostgres(id, postgres);
+            release.succeed(root, "consortium add-gateway %s --dir @%s".formatted(id, id));
         }
+    }
+
+    private void startEarlierRelease() throws IOException {
+        rollout.startPrograms(infrastructure);
+        enableFeaturesOfEarlierRelease();
+    }
+
+    /** Gives each organization each role once, so that both releases and both databases write and read. */
+    private void recordSharingRules() {
+        MemberApiDriver ward = consortium.driver("ward");
+        MemberApiDriver lab = consortium.driver("lab");
+        MemberApiDriver clinic = consortium.driver("clinic");
+        sharingRules.add(new SharingRulesScenario(ward, lab, clinic));
+        sharingRules.add(new SharingRulesScenario(lab, clinic, ward));
+        sharingRules.add(new SharingRulesScenario(clinic, ward, lab));
+    }
+
+    /** Runs the checks concurrently, because they mostly wait for commits. */
+    private void assertGatewaysAndSharingRulesWork() {
+        List<Runnable> checks = new ArrayList<>();
+        sharingRules.forEach(rules -> checks.add(rules::assertEnforced));
+        gateways.values().forEach(gateway -> checks.add(gateway::assertDelivers));
+        checks.stream().map(CompletableFuture::runAsync).toList().forEach(CompletableFuture::join);
     }
 
     private void enableFeaturesOfEarlierRelease() {
@@ -106,9 +174,12 @@ class ConsortiumUpgradeIT {
         // Two signatures are a majority, so the amendment could take effect before a third member signs it.
         consortium.amend("ward", "", "clinic");
         consortium.awaitVersion("clinic");
+        assertThat(consortiumStatus()).doesNotContain("not enabled");
+        awaitMoreChanges();
     }
 
-    private void startLoad() {
+    /** Starts the load, checks the clients against the earlier release, and exports a pack with it. */
+    private void startLoad() throws IOException {
         MemberApiDriver ward = consortium.driver("ward");
         Subscription all = new Subscription(List.of(rollout.notification()), new JsonObject(), Subscription.NOW);
         await(EventStream.follow(vertx, all, () -> Future.succeededFuture(ward.token()), outcomes));
@@ -118,15 +189,15 @@ class ConsortiumUpgradeIT {
             load.put(id, new BackgroundSubmitter(consortium.driver(id), shared));
         }
         awaitMoreChanges();
+        assertOldClientsWork();
+        release.succeed(root, export("before.zip"));
     }
 
-    private void upgradeOneProgramAtATime() throws IOException {
+    private void upgradeValidatorsAndWard() throws IOException {
         FOUNDERS.forEach(id -> upgrade(id, LabProgramKind.VALIDATOR));
         upgrade("ward", LabProgramKind.MEDICAL);
         upgrade("ward", LabProgramKind.NOTIFICATION);
         assertOldClientsWork();
-        upgrade("lab", LabProgramKind.MEDICAL);
-        upgrade("clinic", LabProgramKind.MEDICAL);
     }
 
     private void upgrade(String id, LabProgramKind program) {
@@ -171,11 +242,18 @@ class ConsortiumUpgradeIT {
         assertThat(outcomes.streamErrors()).noneMatch(error -> error.contains("gap"));
     }
 
+    private void assertPacksAndLedgerVerify() {
+        consortium.succeed(export("after.zip"));
+        consortium.succeed("verify --consortium @lab/consortium.json --pack @before.zip");
+        consortium.succeed("verify --consortium @lab/consortium.json --pack @after.zip");
+        consortium.succeed("verify --consortium @lab/consortium.json --ledger " + infrastructure.ledger());
+    }
+
     private String consortiumStatus() {
         return consortium.succeed("consortium status --dir @ward").text();
     }
 
-    private String export(String pack, ScenarioInfrastructure infrastructure) {
+    private String export(String pack) {
         return "export --dir @lab --out @%s --card %s --ledger %s"
                 .formatted(pack, shared.id(), infrastructure.ledger());
     }

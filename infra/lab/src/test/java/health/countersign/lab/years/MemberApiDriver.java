@@ -1,6 +1,8 @@
 package health.countersign.lab.years;
 
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -55,6 +57,33 @@ record MemberApiDriver(String id, Path directory, int port) {
         return send(request(path), token());
     }
 
+    /** Returns the body of a GET request that must succeed. Retries while the service responds with 503. */
+    JsonObject read(String path) {
+        ServiceResponse response = until(() -> get(path), each -> each.status() != 503);
+        assertThat(response.status())
+                .as("%s at %s: %s", path, id, response.body())
+                .isEqualTo(200);
+        return response.json();
+    }
+
+    /** Returns up to 1,000 matches of a FHIR search. */
+    List<JsonObject> search(String type, String query) {
+        return readBundle(type, "?_count=1000&" + query);
+    }
+
+    /** Asserts that a FHIR resource was written only once. */
+    void assertSingleVersion(JsonObject resource) {
+        assertThat(readBundle(resource.getString("resourceType"), "/" + resource.getString("id") + "/_history"))
+                .hasSize(1);
+    }
+
+    private List<JsonObject> readBundle(String type, String suffix) {
+        return objects(read("/fhir/" + type + suffix).getJsonArray("entry", new JsonArray())).stream()
+                .map(entry -> entry.getJsonObject("resource"))
+                .filter(resource -> resource.getString("resourceType").equals(type))
+                .toList();
+    }
+
     /** Creates a FHIR resource, and returns its id. */
     String create(String type, String contentType, String body) {
         ServiceResponse response = send(
@@ -103,6 +132,11 @@ record MemberApiDriver(String id, Path directory, int port) {
         if (parties.length > 0) {
             opening.with("parties", new JsonArray(List.of(parties)));
         }
+        return open(patient, opening);
+    }
+
+    /** Creates a card from a change that has the Patient with the given id, and waits until it is committed. */
+    Card open(String patient, Change opening) {
         return new Card(awaitAccepted(submitWithRetry("/v1/cards", opening)).getString("card"), patient);
     }
 

@@ -5,8 +5,13 @@ import static health.countersign.lab.years.MultiHostConsortium.TIMEOUT;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.PostgresProvisioning;
+import health.countersign.domain.OrganizationId;
+import health.countersign.lab.cluster.PostgresDatabaseCreator;
 import health.countersign.lab.cluster.ProgramProcess;
 import health.countersign.lab.run.LabProgramKind;
+import health.countersign.postgres.PostgresServer;
 import health.countersign.processes.DetachedProcess;
 import health.countersign.processes.FreePortAllocator;
 import java.io.IOException;
@@ -32,6 +37,9 @@ final class UpgradeRollout {
 
     private URI notification;
 
+    /** The ports of a gateway, which an upgrade does not change. */
+    record GatewayPorts(int http, int mllp) {}
+
     private record EarlierProgram(DetachedProcess process, URI management) {
         void awaitReady() {
             process.await("was ready", TIMEOUT, () -> ProgramProcess.isReady(management));
@@ -43,10 +51,24 @@ final class UpgradeRollout {
         this.release = release;
     }
 
-    /** Founds the consortium with the earlier release's commands, and waits until all of its programs are ready. */
-    void found(ScenarioInfrastructure infrastructure) throws IOException {
+    /** Founds the consortium with the earlier release's commands, but starts no program. */
+    void found(String... moreSections) {
+        consortium.createDirectories(command -> release.succeed(consortium.path("."), command), moreSections);
+    }
+
+    /** Gives an organization a PostgreSQL database. Call this method before the programs start. */
+    void usePostgres(String id, PostgresServer server) throws IOException {
+        OrganizationId organization = new OrganizationId(id);
+        PostgresDatabaseCreator.create(server, new ConsortiumDirectoryLayout(consortium.path(id)), organization);
+        Path settings = consortium.settings(id, LabProgramKind.MEDICAL);
+        ObjectNode tree = (ObjectNode) YAML.readTree(settings.toFile());
+        tree.set("store", YAML.valueToTree(PostgresProvisioning.settings(organization, server.url(id))));
+        YAML.writeValue(settings.toFile(), tree);
+    }
+
+    /** Starts all programs except the gateways, and waits until they are ready. */
+    void startPrograms(ScenarioInfrastructure infrastructure) throws IOException {
         Path root = consortium.path(".");
-        consortium.createDirectories(command -> release.succeed(root, command));
         for (LabProgramKind program : List.of(LabProgramKind.BROKER, LabProgramKind.LEDGER)) {
             start(program, consortium.path("ward/%s.yaml".formatted(program)));
         }
@@ -64,6 +86,27 @@ final class UpgradeRollout {
         programs.values().forEach(EarlierProgram::awaitReady);
     }
 
+    /** Starts a gateway that {@code consortium add-gateway} has prepared, and waits until it is ready. */
+    GatewayPorts startGateway(String id) throws IOException {
+        Path settings = consortium.settings(id, LabProgramKind.GATEWAY);
+        GatewayPorts ports = new GatewayPorts(
+                useFreePort(settings, "http").getPort(),
+                useFreePort(settings, "mllp/hl7v2").getPort());
+        start(LabProgramKind.GATEWAY, settings);
+        programs.get(settings).awaitReady();
+        return ports;
+    }
+
+    /** Backs up each running organization with the earlier release. */
+    void backUp() {
+        Path root = consortium.path(".");
+        release.succeed(root, "keys generate-backup --out @recipient --offline @identity");
+        for (String id : FOUNDERS) {
+            release.succeed(
+                    root, "backup @%1$s/organizations/%1$s --recipient @recipient --out @backups".formatted(id));
+        }
+    }
+
     /** Returns the address of the notification service, which an upgrade does not change. */
     URI notification() {
         return notification;
@@ -71,8 +114,18 @@ final class UpgradeRollout {
 
     /** Stops a program of the earlier release, and starts the current release with the same settings and data. */
     void upgrade(String id, LabProgramKind program) {
-        programs.remove(consortium.settings(id, program)).process().terminate(TIMEOUT);
+        stop(id, program);
         consortium.start(id, program).awaitReady();
+    }
+
+    /** Stops a program of the earlier release gracefully. */
+    void stop(String id, LabProgramKind program) {
+        process(id, program).terminate(TIMEOUT);
+    }
+
+    /** Returns the process in which the earlier release runs a program. */
+    DetachedProcess process(String id, LabProgramKind program) {
+        return programs.get(consortium.settings(id, program)).process();
     }
 
     private void start(LabProgramKind program, Path settings) throws IOException {
