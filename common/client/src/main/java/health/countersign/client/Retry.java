@@ -1,6 +1,8 @@
 package health.countersign.client;
 
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,22 +34,38 @@ public record Retry(Vertx vertx, Duration patience) {
      *     final
      */
     public <T> Future<T> send(Supplier<Future<T>> request, Function<T, Optional<Duration>> pause) {
-        return send(request, pause, INITIAL_BACKOFF_MILLIS, System.nanoTime());
+        long startNanos = System.nanoTime();
+        Future<T> first = request.get();
+        // The transformation gives the result the first request's Vert.x context.
+        return first.transform(done -> Future.future(outcome ->
+                new Attempts<>(this, request, pause, startNanos, outcome).follow(first, INITIAL_BACKOFF_MILLIS)));
     }
 
-    private <T> Future<T> send(
-            Supplier<Future<T>> request, Function<T, Optional<Duration>> pause, long backoffMillis, long startNanos) {
-        Future<T> sent = request.get();
-        return sent.transform(result -> {
+    /** The attempts of one request. They share a promise, because a long chain of futures overflows the stack. */
+    private record Attempts<T>(
+            Retry retry,
+            Supplier<Future<T>> request,
+            Function<T, Optional<Duration>> pause,
+            long startNanos,
+            Promise<T> outcome) {
+        void follow(Future<T> sent, long backoffMillis) {
+            sent.transform(result -> completeOrRetry(result, backoffMillis)).onFailure(outcome::tryFail);
+        }
+
+        private Future<Void> completeOrRetry(AsyncResult<T> result, long backoffMillis) {
             Optional<Duration> requestedDelay =
                     result.failed() ? Optional.of(Duration.ZERO) : pause.apply(result.result());
             Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-            if (requestedDelay.isEmpty() || elapsed.plus(requestedDelay.get()).compareTo(patience) > 0) {
-                return sent;
+            if (requestedDelay.isEmpty() || elapsed.plus(requestedDelay.get()).compareTo(retry.patience()) > 0) {
+                outcome.handle(result);
+                return Future.succeededFuture();
             }
-            long nextBackoffMillis = Math.min(MAX_BACKOFF_MILLIS, backoffMillis * 3 / 2);
-            return vertx.timer(Math.max(backoffMillis, requestedDelay.get().toMillis()))
-                    .compose(v -> send(request, pause, nextBackoffMillis, startNanos));
-        });
+            return retry.vertx()
+                    .timer(Math.max(backoffMillis, requestedDelay.get().toMillis()))
+                    .map(v -> {
+                        follow(request.get(), Math.min(MAX_BACKOFF_MILLIS, backoffMillis * 3 / 2));
+                        return null;
+                    });
+        }
     }
 }

@@ -48,7 +48,10 @@ public final class SequentialFutures {
         }));
     }
 
-    /** Runs a step again and again, until it returns false. Memory use does not grow with the number of steps. */
+    /**
+     * Runs a step again and again, until it returns false. Memory use does not grow with the number of steps. The
+     * result has no Vert.x context, so it completes on the thread of the last step.
+     */
     public static Future<Void> repeat(Supplier<Future<Boolean>> step) {
         return Future.future(done -> repeat(step, done));
     }

@@ -28,6 +28,7 @@ import health.countersign.store.ledger.LaneHeadTable;
 import health.countersign.store.proposal.DeferredBatchDraftTable;
 import health.countersign.store.proposal.UncommittedSignedMessageRepository;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,20 +67,23 @@ public final class BatchSealingHandler {
      * been applied.
      */
     public Future<Void> handle(RecordBatch poll) {
-        Future<Void> done = Future.succeededFuture();
+        List<BatchDrafted> drafts = new ArrayList<>();
         for (Event event : poll.events().toList()) {
             if (event instanceof BatchDrafted && !wasEverSealer()) {
                 ledgerLatency.onSealed(poll.lane());
             } else if (event instanceof BatchDrafted drafted && drafted.batch().lane() == poll.lane()) {
-                done = done.compose(
-                                v -> lanes.withState(poll.lane(), (session, state) -> respond(session, drafted, state)))
-                        .compose(response -> response.map(this::send)
-                                .orElseGet(() -> store.update(session -> defer(session, drafted))
-                                        .compose(stored ->
-                                                onLaneAdvanced(drafted.batch().lane()))));
+                drafts.add(drafted);
             }
         }
-        return done;
+        return SequentialFutures.each(drafts, this::respondOrDefer);
+    }
+
+    private Future<Void> respondOrDefer(BatchDrafted drafted) {
+        int lane = drafted.batch().lane();
+        return lanes.withState(lane, (session, state) -> respond(session, drafted, state))
+                .compose(response -> response.map(this::send)
+                        .orElseGet(() -> store.update(session -> defer(session, drafted))
+                                .compose(stored -> onLaneAdvanced(lane))));
     }
 
     /**

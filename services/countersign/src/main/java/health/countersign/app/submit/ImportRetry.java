@@ -1,6 +1,7 @@
 package health.countersign.app.submit;
 
 import health.countersign.client.Response;
+import health.countersign.platform.SequentialFutures;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -48,13 +49,14 @@ final class ImportRetry {
             started = true;
             progressAt = nanoTime.getAsLong();
         }
-        return new Attempts(request, remaining)::next;
+        return new Attempts(request, remaining)::run;
     }
 
     /** The attempts to complete one request. */
     private final class Attempts {
         private final Supplier<Future<Response>> request;
         private final ToLongFunction<Response> remaining;
+        private Future<Response> sent;
         private long leastRemaining = Long.MAX_VALUE;
         private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
@@ -63,8 +65,15 @@ final class ImportRetry {
             this.remaining = remaining;
         }
 
-        Future<Response> next() {
-            Future<Response> sent = request.get();
+        Future<Response> run() {
+            return attempt()
+                    .compose(again -> again ? SequentialFutures.repeat(this::attempt) : Future.succeededFuture())
+                    .compose(done -> sent);
+        }
+
+        /** Sends the request once. Returns true, after the backoff, if it must be sent again. */
+        private Future<Boolean> attempt() {
+            sent = request.get();
             return sent.transform(result -> {
                 long left = result.succeeded() ? remaining.applyAsLong(result.result()) : Long.MAX_VALUE;
                 long now = nanoTime.getAsLong();
@@ -77,9 +86,9 @@ final class ImportRetry {
                 leastRemaining = Math.min(leastRemaining, left);
                 Duration idle = Duration.ofNanos(now - progressAt);
                 if (left == 0 || (idle.compareTo(timeout) >= 0 && !first)) {
-                    return sent;
+                    return Future.succeededFuture(false);
                 }
-                return timer.apply(nextDelayMillis(result)).compose(v -> next());
+                return timer.apply(nextDelayMillis(result)).map(true);
             });
         }
 

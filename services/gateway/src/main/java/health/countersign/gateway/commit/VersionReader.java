@@ -103,13 +103,13 @@ public final class VersionReader {
     }
 
     private Future<Optional<ObjectNode>> firstNotLater(List<ObjectNode> versions) {
-        Future<Optional<ObjectNode>> found = Future.succeededFuture(Optional.empty());
-        for (ObjectNode version : versions) {
-            found = found.compose(newer -> newer.isPresent()
-                    ? Future.succeededFuture(newer)
-                    : isLater(version).map(later -> later ? Optional.empty() : Optional.of(version)));
-        }
-        return found;
+        List<ObjectNode> found = new ArrayList<>();
+        return SequentialFutures.each(
+                        versions,
+                        version -> found.isEmpty()
+                                ? isLater(version).map(later -> later || found.add(version))
+                                : Future.succeededFuture())
+                .map(done -> found.stream().findFirst());
     }
 
     /**
