@@ -90,9 +90,11 @@ final class BackgroundHl7Sender implements AutoCloseable {
         return facility + "-471" + number % PATIENTS;
     }
 
-    /** Returns the number of distinct messages that the gateway has acknowledged. */
-    int acknowledged() {
-        return acknowledged.get();
+    /** Returns the control ids (MSH-10) of the messages that the gateway has acknowledged, in order. */
+    List<String> acknowledgedControlIds() {
+        return IntStream.range(0, acknowledged.get())
+                .mapToObj(number -> "M" + number)
+                .toList();
     }
 
     /** Waits until the gateway has acknowledged a message that was first sent after this call. */

@@ -10,6 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Sends HL7 v2 and X12 to an organization's gateway, and upgrades it while its journal has undelivered messages. */
 final class GatewayUpgradeScenario implements AutoCloseable {
@@ -48,14 +49,15 @@ final class GatewayUpgradeScenario implements AutoCloseable {
         assertThat(states("x12")).contains("waiting", "delivered");
         DetachedProcess service = consortium.service(gateway.id()).process();
         service.pause();
+        // This message is first sent after the suspension, so the earlier gateway cannot deliver it.
         results.awaitNewMessage();
         rollout.stop(gateway.id(), LabProgramKind.GATEWAY);
         service.resume();
         consortium.start(gateway.id(), LabProgramKind.GATEWAY).awaitReady();
         claims.recordVisit(dayOfWaitingClaim);
         // Nothing is resent yet, because a resend would hide the loss of a message.
-        int acknowledged = results.acknowledged();
-        assertThat(states("hl7v2")).hasSizeGreaterThanOrEqualTo(acknowledged);
+        List<String> acknowledged = results.acknowledgedControlIds();
+        eventually(() -> assertThat(deliveredControlIds()).containsAll(acknowledged));
         assertThat(states("x12")).hasSize(claims.claimCount());
         results.resendAll();
     }
@@ -64,25 +66,34 @@ final class GatewayUpgradeScenario implements AutoCloseable {
     void assertDeliveredOnce(MemberApiDriver reader) throws InterruptedException {
         results.stop();
         eventually(() -> {
-            assertThat(states("hl7v2")).hasSize(results.acknowledged()).containsOnly("delivered");
+            assertThat(states("hl7v2")).containsOnly("delivered");
+            assertThat(deliveredControlIds()).isEqualTo(results.acknowledgedControlIds());
             assertThat(states("x12")).hasSize(claims.claimCount()).containsOnly("delivered");
         });
         results.assertStoredOnce(reader);
         claims.assertStoredOnce(reader);
     }
 
-    /** Returns the states of the journal's messages of one format, in the order of their arrival. */
+    private List<String> deliveredControlIds() {
+        return messages("hl7v2")
+                .filter(message -> message.getString("state").equals("delivered"))
+                .map(message -> message.getJsonArray("numbers").getString(0))
+                .toList();
+    }
+
     private List<String> states(String format) {
+        return messages(format).map(message -> message.getString("state")).toList();
+    }
+
+    /** Returns the journal's messages of one format, in the order of their arrival. */
+    private Stream<JsonObject> messages(String format) {
         List<JsonObject> messages = new ArrayList<>();
         List<JsonObject> page = listMessages(0);
         while (!page.isEmpty()) {
             messages.addAll(page);
             page = listMessages(page.get(page.size() - 1).getLong("place"));
         }
-        return messages.stream()
-                .filter(message -> message.getString("format").equals(format))
-                .map(message -> message.getString("state"))
-                .toList();
+        return messages.stream().filter(message -> message.getString("format").equals(format));
     }
 
     private List<JsonObject> listMessages(long after) {

@@ -2,6 +2,7 @@ package health.countersign.lab.years;
 
 import static health.countersign.lab.years.MultiHostConsortium.FOUNDERS;
 import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -89,7 +90,9 @@ final class SharingRulesScenario {
             assertThat(party.read(closed.card().path()).getJsonArray("parties"))
                     .containsExactlyInAnyOrder(author.id(), partner.id());
         }
-        assertThat(outsider.get(closed.card().path()).body()).contains("excluded");
+        assertThat(objects(outsider.read(closed.card().path()), "/flags"))
+                .map(flag -> flag.getString("code"))
+                .contains("excluded");
     }
 
     /** Waits until the card, its history and a FHIR search have the expected notes. Any other note fails at once. */
