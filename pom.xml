@@ -1172,7 +1172,6 @@
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
               </palantirJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
           <executions>
