@@ -41,7 +41,7 @@ public final class RawJsonSplitter {
             }
             require(parser.nextToken() == null, "unexpected content after the JSON object");
         } catch (IOException e) {
-            throw new MalformedException("", "the body is not valid JSON");
+            throw new MalformedException("", "the body is not valid JSON, or has a duplicate field");
         }
         return fields;
     }
@@ -55,7 +55,7 @@ public final class RawJsonSplitter {
                 elements.add(value(parser, json));
             }
         } catch (IOException e) {
-            throw new MalformedException("", "the body is not valid JSON");
+            throw new MalformedException("", "the body is not valid JSON, or has a duplicate field");
         }
         return elements;
     }

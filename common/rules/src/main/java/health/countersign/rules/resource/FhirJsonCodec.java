@@ -69,7 +69,8 @@ public final class FhirJsonCodec {
                     "JSON exceeds the limit of %d nesting levels or %d digits per number"
                             .formatted(MAX_DEPTH, StreamReadConstraints.DEFAULT_MAX_NUM_LEN));
         } catch (JsonProcessingException e) {
-            throw new MalformedException("", "JSON syntax error (line " + line(e) + ")");
+            String cause = e.getOriginalMessage().startsWith("Duplicate") ? "duplicate field" : "JSON syntax error";
+            throw new MalformedException("", cause + " (line " + line(e) + ")");
         } catch (IOException e) {
             throw new MalformedException("", "JSON syntax error");
         }

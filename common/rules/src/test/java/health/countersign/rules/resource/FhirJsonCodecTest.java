@@ -2,6 +2,7 @@ package health.countersign.rules.resource;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -49,6 +50,13 @@ class FhirJsonCodecTest {
     @ValueSource(strings = {"4", "4.0", "100.00", "0.000"})
     void exactTreeIsWrittenWithItsTrailingZeros(String number) {
         assertThat(FhirJsonCodec.bytes(FhirJsonCodec.readExact(money(number)))).isEqualTo(money(number));
+    }
+
+    @Test
+    void reportsDuplicateFieldWithoutQuotingTheInput() {
+        assertThatThrownBy(() -> FhirJsonCodec.read("{\"Weber\":1,\n\"Weber\":2}".getBytes(UTF_8)))
+                .hasMessageContaining("duplicate field (line 2)")
+                .hasMessageNotContaining("Weber");
     }
 
     private static Money amount(String number) {

@@ -6,7 +6,9 @@ import static health.countersign.fhir.reading.Texts.firstOf;
 import static health.countersign.fhir.reading.Texts.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.reading.ElementFormatter;
+import health.countersign.store.entry.SamePatientDecision;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -124,7 +126,10 @@ public final class HistoryFormatter {
         for (JsonNode node : change.path("entries")) {
             ChartEntry entry = chart.read(text(change, "card"), node);
             JsonNode before = latest.put(entry.key(), entry.resource());
-            if (before == null) {
+            String link = describeLink(entry, before != null);
+            if (!link.isEmpty()) {
+                layout.row("Patient identity", link);
+            } else if (before == null) {
                 added.computeIfAbsent(entry.typeName(), kind -> new ArrayList<>())
                         .add(join(" ", entry.title(), enclosed("(", entry.qualifiers(), ")")));
             } else {
@@ -144,6 +149,24 @@ public final class HistoryFormatter {
         layout.unwrapped("change " + text(change, "change"));
         layout.unwrapped("lane %s, transaction %s, %s"
                 .formatted(text(receipt, "lane"), text(receipt, "seq"), text(receipt, "transaction")));
+    }
+
+    /**
+     * Describes a Patient entry that only relates two cards, and returns an empty string for any other entry. The first
+     * link of such an entry names the Patient of its own card.
+     */
+    private static String describeLink(ChartEntry entry, boolean isUpdate) {
+        JsonNode resource = entry.resource();
+        if (!entry.type().equals("Patient") || !resource.has("link") || !PatientIdentityComparator.isBlank(resource)) {
+            return "";
+        }
+        if (resource.path("extension").findValuesAsText("url").contains(SamePatientDecision.DIFFERENT.url())) {
+            return "marked another record as belonging to a different person";
+        }
+        if (resource.path("link").size() > 1) {
+            return "added a link to another record";
+        }
+        return isUpdate ? "removed the link to another record" : "";
     }
 
     /** Joins titles into one string. A repeated title appears once, with a count, as in "Check-up × 2; Fracture". */

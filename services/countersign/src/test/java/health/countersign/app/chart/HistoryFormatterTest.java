@@ -15,11 +15,7 @@ class HistoryFormatterTest {
 
     @Test
     void explainsAbsentContentAndKeepsTheLedgerOrder() {
-        TwoColumnLayout layout = new TwoColumnLayout(120);
-
-        new HistoryFormatter(new PatientChart(HistoryFormatterTest::respond, "a", Clock.systemUTC()), layout).write();
-
-        assertThat(String.join("\n", layout.lines()))
+        assertThat(format(HISTORY))
                 .containsSubsequence(
                         "is missing here",
                         "change c1",
@@ -33,8 +29,36 @@ class HistoryFormatterTest {
                         "change c5");
     }
 
-    private static JsonNode respond(String path) {
-        String body = path.contains("/history") ? HISTORY : "{\"card\": \"a\"}";
+    @Test
+    void describesLinksInsteadOfListingThemAsNewPatients() {
+        String history = """
+                {"changes": [
+                 {"entries": [{"type": "Patient", "id": "own", "resource": {"resourceType": "Patient",
+                  "name": [{"family": "Weber"}], "link": [%1$s, %2$s]}}]},
+                 {"entries": [{"type": "Patient", "id": "link", "resource": {"resourceType": "Patient",
+                  "link": [%1$s, %2$s]}}]},
+                 {"entries": [{"type": "Patient", "id": "decision", "resource": {"resourceType": "Patient",
+                  "extension": [{"url": "https://countersign.health/different-person"}], "link": [%1$s]}},
+                  {"type": "Patient", "id": "link", "resource": {"resourceType": "Patient", "link": [%1$s]}}]}]}
+                """.formatted(link("own"), link("other"));
+
+        assertThat(format(history))
+                .containsOnlyOnce("New: Patient")
+                .containsSubsequence("Weber", "added a link", "a different person", "removed the link");
+    }
+
+    private static String link(String patient) {
+        return "{\"type\": \"seealso\", \"other\": {\"reference\": \"Patient/%s\"}}".formatted(patient);
+    }
+
+    private static String format(String history) {
+        TwoColumnLayout layout = new TwoColumnLayout(120);
+        new HistoryFormatter(new PatientChart(path -> respond(path, history), "a", Clock.systemUTC()), layout).write();
+        return String.join("\n", layout.lines());
+    }
+
+    private static JsonNode respond(String path, String history) {
+        String body = path.contains("/history") ? history : "{\"card\": \"a\"}";
         return PatientChart.parse(body.getBytes(StandardCharsets.UTF_8));
     }
 }
