@@ -77,7 +77,7 @@ public final class LaneStreamsRunner {
             if (!authorizationMonitor.recordFailure(e)) {
                 LOG.atWarn().setCause(e).log("cannot reach Kafka to start lane processing; retrying");
             }
-            vertx.setTimer(RETRY_MILLIS, due -> scheduleRestart());
+            restartLater();
             return;
         }
         startStreams(current);
@@ -86,6 +86,8 @@ public final class LaneStreamsRunner {
     private synchronized void startStreams(boolean current) {
         if (!closing && !paused) {
             KafkaStreams next = streamsFactory.get();
+            // The client already locks the state directory, so a restart must close it even if it fails to start.
+            streams = Optional.of(next);
             if (!current) {
                 LOG.atInfo().log("local lane state is missing or out of date; restoring it from Kafka");
                 next.cleanUp();
@@ -96,11 +98,10 @@ public final class LaneStreamsRunner {
                 if (state == KafkaStreams.State.RUNNING) {
                     renew();
                 } else if (state == KafkaStreams.State.ERROR) {
-                    vertx.setTimer(RETRY_MILLIS, due -> scheduleRestart());
+                    restartLater();
                 }
             });
             next.start();
-            streams = Optional.of(next);
         }
     }
 
@@ -146,14 +147,24 @@ public final class LaneStreamsRunner {
         }
     }
 
+    private void restartLater() {
+        vertx.setTimer(RETRY_MILLIS, due -> scheduleRestart());
+    }
+
     private void scheduleRestart() {
         runOrdered(this::restart);
     }
 
     private void restart() {
-        current().ifPresent(LaneStreamsRunner::close);
-        if (!paused) {
-            startStreams();
+        try {
+            current().ifPresent(LaneStreamsRunner::close);
+            if (!paused) {
+                startStreams();
+            }
+        } catch (RuntimeException e) {
+            // For example, a client that was slow to shut down still holds the lock on the state directory.
+            LOG.atWarn().setCause(e).log("cannot restart lane processing; retrying");
+            restartLater();
         }
     }
 
