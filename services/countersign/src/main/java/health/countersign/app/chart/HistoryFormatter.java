@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -126,7 +127,7 @@ public final class HistoryFormatter {
         for (JsonNode node : change.path("entries")) {
             ChartEntry entry = chart.read(text(change, "card"), node);
             JsonNode before = latest.put(entry.key(), entry.resource());
-            String link = describeLink(entry, before != null);
+            String link = describeLink(entry, Optional.ofNullable(before));
             if (!link.isEmpty()) {
                 layout.row("Patient identity", link);
             } else if (before == null) {
@@ -155,18 +156,27 @@ public final class HistoryFormatter {
      * Describes a Patient entry that only relates two cards, and returns an empty string for any other entry. The first
      * link of such an entry names the Patient of its own card.
      */
-    private static String describeLink(ChartEntry entry, boolean isUpdate) {
+    private static String describeLink(ChartEntry entry, Optional<JsonNode> before) {
         JsonNode resource = entry.resource();
         if (!entry.type().equals("Patient") || !resource.has("link") || !PatientIdentityComparator.isBlank(resource)) {
             return "";
         }
-        if (resource.path("extension").findValuesAsText("url").contains(SamePatientDecision.DIFFERENT.url())) {
+        if (marksDifferentPerson(resource)) {
             return "marked another record as belonging to a different person";
         }
         if (resource.path("link").size() > 1) {
             return "added a link to another record";
         }
-        return isUpdate ? "removed the link to another record" : "";
+        if (before.filter(HistoryFormatter::marksDifferentPerson).isPresent()) {
+            return "withdrew the decision that another record belongs to a different person";
+        }
+        return before.filter(earlier -> earlier.path("link").size() > 1).isPresent()
+                ? "removed the link to another record"
+                : "";
+    }
+
+    private static boolean marksDifferentPerson(JsonNode patient) {
+        return patient.path("extension").findValuesAsText("url").contains(SamePatientDecision.DIFFERENT.url());
     }
 
     /** Joins titles into one string. A repeated title appears once, with a count, as in "Check-up × 2; Fracture". */

@@ -39,12 +39,14 @@ class HistoryFormatterTest {
                   "link": [%1$s, %2$s]}}]},
                  {"entries": [{"type": "Patient", "id": "decision", "resource": {"resourceType": "Patient",
                   "extension": [{"url": "https://countersign.health/different-person"}], "link": [%1$s]}},
-                  {"type": "Patient", "id": "link", "resource": {"resourceType": "Patient", "link": [%1$s]}}]}]}
+                  {"type": "Patient", "id": "link", "resource": {"resourceType": "Patient", "link": [%1$s]}}]},
+                 {"entries": [{"type": "Patient", "id": "decision", "resource": {"resourceType": "Patient",
+                  "link": [%1$s]}}]}]}
                 """.formatted(link("own"), link("other"));
 
         assertThat(format(history))
                 .containsOnlyOnce("New: Patient")
-                .containsSubsequence("Weber", "added a link", "a different person", "removed the link");
+                .containsSubsequence("Weber", "added a link", "a different person", "removed the link", "withdrew");
     }
 
     private static String link(String patient) {
