@@ -4,6 +4,7 @@ import health.countersign.platform.log.KafkaAccessDenialTracker;
 import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.operations.FatalErrorHandler;
 import health.countersign.platform.operations.WallClock;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -26,6 +27,9 @@ public final class LaneStreamsRunner {
     private static final long RENEW_MILLIS = 60_000;
 
     private final Vertx vertx;
+    /** Orders all restarts, including those that a thread of Kafka Streams requests. */
+    private final Context context;
+
     private final Supplier<KafkaStreams> streamsFactory;
     private final LocalStateFreshnessCheck localState;
     private final KafkaAccessDenialTracker authorizationMonitor;
@@ -40,6 +44,7 @@ public final class LaneStreamsRunner {
             LocalStateFreshnessCheck localState,
             KafkaAccessDenialTracker authorizationMonitor) {
         this.vertx = vertx;
+        this.context = vertx.getOrCreateContext();
         this.streamsFactory = streamsFactory;
         this.localState = localState;
         this.authorizationMonitor = authorizationMonitor;
@@ -169,7 +174,7 @@ public final class LaneStreamsRunner {
     }
 
     private void runOrdered(Runnable work) {
-        vertx.executeBlocking(Executors.callable(work), true);
+        context.executeBlocking(Executors.callable(work), true);
     }
 
     private synchronized Optional<KafkaStreams> current() {
