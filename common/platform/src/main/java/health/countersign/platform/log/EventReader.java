@@ -16,12 +16,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads lanes from given positions without a consumer group. It delivers existing records and then new ones as one
  * gapless sequence. The caller is responsible for storing progress.
  */
 public final class EventReader {
+    private static final Logger LOG = LoggerFactory.getLogger(EventReader.class);
+
     private final Context context;
     private final KafkaReadStream<String, RawAndDecodedRecord.Decoded> stream;
     private final EventDecodingConsumer kafka;
@@ -207,6 +211,7 @@ public final class EventReader {
         if (!(failure instanceof InvalidOffsetException lost)) {
             return false;
         }
+        LOG.atWarn().setCause(lost).log("stopped reading, because Kafka no longer has the reader's position");
         bounds(stream, lost.partitions().stream().map(TopicLane::of).collect(Collectors.toSet()))
                 .map(bounds -> bounds.entrySet().stream()
                         .collect(Collectors.toMap(
