@@ -252,8 +252,11 @@ public final class EventStream implements AutoCloseable {
 
     private void disconnect(Throwable cause) {
         WebSocket connection = socket;
-        handleConnectionLoss(cause);
-        connection.close();
+        try {
+            handleConnectionLoss(cause);
+        } finally {
+            connection.close();
+        }
     }
 
     /**
@@ -275,12 +278,13 @@ public final class EventStream implements AutoCloseable {
             subscribed.tryFail(cause);
             return;
         }
+        vertx.timer(backoffMillis).onSuccess(v -> connect());
+        backoffMillis = Math.min(MAX_BACKOFF_MILLIS, backoffMillis * 3 / 2);
+        // The listener comes last, so that its failure cannot prevent the reconnection.
         if (hasSubscribed && !disconnected) {
             disconnected = true;
             listener.interrupted(cause);
         }
-        vertx.timer(backoffMillis).onSuccess(v -> connect());
-        backoffMillis = Math.min(MAX_BACKOFF_MILLIS, backoffMillis * 3 / 2);
     }
 
     /** Closes the stream permanently. */

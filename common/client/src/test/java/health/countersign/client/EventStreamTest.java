@@ -66,6 +66,20 @@ class EventStreamTest {
     }
 
     @Test
+    void reconnectsEvenIfListenerFailsOnInterruption() {
+        listener.failsOnInterruption = true;
+        first.onSubscribe((socket, subscription) -> {
+                    send(socket, "subscribed", "0");
+                    socket.close();
+                })
+                .onSubscribe((socket, subscription) -> event(socket, "1"));
+
+        follow(IDLE_TIMEOUT_SECONDS, first.address());
+
+        await().until(() -> listener.received.equals(List.of("interrupted", "committed 1")));
+    }
+
+    @Test
     void reconnectsAfterIdleTimeout() {
         first.onSubscribe((socket, subscription) -> send(socket, "subscribed", "0"))
                 .onSubscribe((socket, subscription) -> event(socket, "1"));
@@ -168,6 +182,7 @@ class EventStreamTest {
     private static final class RecordingListener implements EventStream.Listener {
         private final List<String> received = new CopyOnWriteArrayList<>();
         private final AtomicInteger failures = new AtomicInteger();
+        volatile boolean failsOnInterruption;
 
         @Override
         public void event(ChangeEvent event) {
@@ -190,6 +205,9 @@ class EventStreamTest {
         @Override
         public void interrupted(Throwable cause) {
             received.add("interrupted");
+            if (failsOnInterruption) {
+                throw new IllegalStateException("the listener failed");
+            }
         }
     }
 }
