@@ -6,7 +6,6 @@ import static health.countersign.fhir.reading.Texts.firstOf;
 import static health.countersign.fhir.reading.Texts.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.reading.ElementFormatter;
 import health.countersign.store.entry.SamePatientDecision;
 import java.util.ArrayDeque;
@@ -36,6 +35,8 @@ public final class HistoryFormatter {
             "requirement-rejected", "a change that it depends on was not accepted",
             "unsealable", "it breaks a rule of the ledger",
             "withdrawn", "withdrawn by its author");
+
+    private static final String IDENTITY_LABEL = "Patient identity";
 
     private final PatientChart chart;
     private final TwoColumnLayout layout;
@@ -103,7 +104,8 @@ public final class HistoryFormatter {
         layout.heading("%s (%s)".formatted(state, chart.authorAndTime(report)));
         for (JsonNode node : report.path("entries")) {
             ChartEntry entry = chart.read(text(report, "card"), node);
-            layout.row(entry.title(), entry.summary());
+            String link = describeLink(entry, Optional.ofNullable(latest.get(entry.key())));
+            layout.row(link.isEmpty() ? entry.title() : IDENTITY_LABEL, firstOf(link, entry.summary()));
         }
         noteIfHidden(report);
         chart.findings(report.path("refusals")).forEach(layout::remark);
@@ -129,7 +131,7 @@ public final class HistoryFormatter {
             JsonNode before = latest.put(entry.key(), entry.resource());
             String link = describeLink(entry, Optional.ofNullable(before));
             if (!link.isEmpty()) {
-                layout.row("Patient identity", link);
+                layout.row(IDENTITY_LABEL, link);
             } else if (before == null) {
                 added.computeIfAbsent(entry.typeName(), kind -> new ArrayList<>())
                         .add(join(" ", entry.title(), enclosed("(", entry.qualifiers(), ")")));
@@ -158,7 +160,9 @@ public final class HistoryFormatter {
      */
     private static String describeLink(ChartEntry entry, Optional<JsonNode> before) {
         JsonNode resource = entry.resource();
-        if (!entry.type().equals("Patient") || !resource.has("link") || !PatientIdentityComparator.isBlank(resource)) {
+        if (!entry.type().equals("Patient")
+                || !onlyRelatesCards(resource)
+                || !onlyRelatesCards(before.orElse(resource))) {
             return "";
         }
         if (marksDifferentPerson(resource)) {
@@ -173,6 +177,14 @@ public final class HistoryFormatter {
         return before.filter(earlier -> earlier.path("link").size() > 1).isPresent()
                 ? "removed the link to another record"
                 : "";
+    }
+
+    /** Returns whether a Patient has links and no other field that the history would show. */
+    private static boolean onlyRelatesCards(JsonNode patient) {
+        return patient.has("link")
+                && patient.propertyStream()
+                        .map(Map.Entry::getKey)
+                        .allMatch(field -> field.equals("link") || IGNORED_FIELDS.contains(field));
     }
 
     private static boolean marksDifferentPerson(JsonNode patient) {

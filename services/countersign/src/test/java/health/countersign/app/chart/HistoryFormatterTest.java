@@ -49,6 +49,33 @@ class HistoryFormatterTest {
                 .containsSubsequence("Weber", "added a link", "a different person", "removed the link", "withdrew");
     }
 
+    @Test
+    void showsTheFieldsOfALinkedPatientWithoutName() {
+        String history = """
+                {"changes": [
+                 {"entries": [{"type": "Patient", "id": "own", "resource": {"resourceType": "Patient",
+                  "name": [{"family": "Weber"}], "link": [%1$s, %2$s]}}]},
+                 {"entries": [{"type": "Patient", "id": "own", "resource": {"resourceType": "Patient",
+                  "link": [%1$s, %2$s]}}]},
+                 {"entries": [{"type": "Patient", "id": "own", "resource": {"resourceType": "Patient",
+                  "gender": "female", "link": [%1$s, %2$s]}}]}]}
+                """.formatted(link("own"), link("other"));
+
+        assertThat(format(history))
+                .containsSubsequence("Weber → nothing", "nothing → female")
+                .doesNotContain("added a link");
+    }
+
+    @Test
+    void describesARejectedLink() {
+        String proposals = """
+                {"proposals": [{"state": "rejected", "entries": [{"type": "Patient", "id": "link",
+                 "resource": {"resourceType": "Patient", "link": [%s, %s]}}]}]}
+                """.formatted(link("own"), link("other"));
+
+        assertThat(format(proposals)).containsSubsequence("NOT ACCEPTED", "Patient identity", "added a link");
+    }
+
     private static String link(String patient) {
         return "{\"type\": \"seealso\", \"other\": {\"reference\": \"Patient/%s\"}}".formatted(patient);
     }
@@ -60,7 +87,7 @@ class HistoryFormatterTest {
     }
 
     private static JsonNode respond(String path, String history) {
-        String body = path.contains("/history") ? history : "{\"card\": \"a\"}";
+        String body = path.contains("/history") || path.contains("/proposals") ? history : "{\"card\": \"a\"}";
         return PatientChart.parse(body.getBytes(StandardCharsets.UTF_8));
     }
 }
