@@ -51,8 +51,8 @@ public final class LaneStreamsRunner {
     }
 
     /**
-     * Starts processing lanes. The future succeeds as soon as the stream threads are running. At that point, no lanes
-     * have been assigned to the threads yet.
+     * Starts processing lanes. The future succeeds after the first attempt, before any lane is assigned. A failed
+     * attempt is retried; {@link #running} reports the state.
      */
     public static Future<LaneStreamsRunner> start(
             Vertx vertx, Supplier<Topology> topology, StreamsSettings settings, KafkaSettings kafka) {
@@ -65,13 +65,11 @@ public final class LaneStreamsRunner {
                         new MonotonicTime(WallClock.system())),
                 new LocalStateFreshnessCheck(settings, kafka),
                 new KafkaAccessDenialTracker(kafka));
-        return vertx.executeBlocking(
-                () -> {
-                    lanes.startStreams();
-                    lanes.timer = vertx.setPeriodic(RENEW_MILLIS, tick -> lanes.renew());
-                    return lanes;
-                },
-                false);
+        return lanes.context.executeBlocking(() -> {
+            lanes.restart();
+            lanes.timer = vertx.setPeriodic(RENEW_MILLIS, tick -> lanes.renew());
+            return lanes;
+        });
     }
 
     private void startStreams() {
@@ -168,7 +166,7 @@ public final class LaneStreamsRunner {
             }
         } catch (RuntimeException e) {
             // For example, a client that was slow to shut down still holds the lock on the state directory.
-            LOG.atWarn().setCause(e).log("cannot restart lane processing; retrying");
+            LOG.atWarn().setCause(e).log("cannot start lane processing; retrying");
             restartLater();
         }
     }

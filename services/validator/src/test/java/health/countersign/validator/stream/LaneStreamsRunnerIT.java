@@ -16,6 +16,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
@@ -35,16 +36,17 @@ class LaneStreamsRunnerIT {
     private Path directory;
 
     private EmbeddedBroker broker;
+    private KafkaSettings kafka;
     private LaneStreamsRunner runner;
+    private Path lockFile;
 
     @BeforeEach
-    void startProcessing() {
+    void startBroker() throws IOException {
         broker = EmbeddedBroker.start(BrokerSettings.in(directory.resolve("broker")));
-        KafkaSettings kafka = KafkaSettings.at(broker.bootstrapServers());
+        kafka = KafkaSettings.at(broker.bootstrapServers());
         await(Topics.create(vertx, kafka, 1));
-        StreamsSettings settings = Settings.of(StreamsSettings.class, Map.of("directory", directory.toString()));
-        runner = await(LaneStreamsRunner.start(vertx, this::createTopology, settings.limitThreads(1, 1), kafka));
-        until(() -> runner.running().succeeded());
+        lockFile = Files.createDirectory(directory.resolve(StreamsSettings.APPLICATION))
+                .resolve(".lock");
     }
 
     @AfterEach
@@ -57,7 +59,8 @@ class LaneStreamsRunnerIT {
     /** The test holds the lock in place of a Kafka Streams client that is slow to shut down. */
     @Test
     void retriesRestartUntilStateDirectoryIsUnlocked() throws IOException {
-        Path lockFile = directory.resolve(StreamsSettings.APPLICATION).resolve(".lock");
+        startProcessing();
+        until(() -> runner.running().succeeded());
         runner.setPaused(true);
         try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.WRITE)) {
             until(() -> tryLock(channel));
@@ -70,6 +73,23 @@ class LaneStreamsRunnerIT {
         }
 
         until(() -> runner.running().succeeded());
+    }
+
+    @Test
+    void retriesFirstStartUntilStateDirectoryIsUnlocked() throws IOException {
+        try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            assertThat(tryLock(channel)).isTrue();
+            startProcessing();
+            assertThat(runner.running().cause()).hasMessageContaining("not running");
+        }
+
+        until(() -> runner.running().succeeded());
+        assertThat(startAttempts).hasValueGreaterThan(1);
+    }
+
+    private void startProcessing() {
+        StreamsSettings settings = Settings.of(StreamsSettings.class, Map.of("directory", directory.toString()));
+        runner = await(LaneStreamsRunner.start(vertx, this::createTopology, settings.limitThreads(1, 1), kafka));
     }
 
     private Topology createTopology() {
