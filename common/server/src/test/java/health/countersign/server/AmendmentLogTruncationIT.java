@@ -14,8 +14,11 @@ import health.countersign.domain.Event.AmendmentSigned;
 import health.countersign.domain.OrganizationId;
 import health.countersign.embedded.broker.BrokerDiskSnapshot;
 import health.countersign.ledger.Ed25519;
+import health.countersign.platform.log.KafkaSettings;
 import health.countersign.platform.log.LogContents;
+import health.countersign.platform.log.RetentionSimulator;
 import health.countersign.platform.log.Topic;
+import health.countersign.platform.log.TopicLane;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -28,34 +31,60 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that an acknowledged amendment survives a log truncation that no consumer can detect. */
+/** Tests that an acknowledged amendment is published again after Kafka has lost it. */
 @LongRunning
 class AmendmentLogTruncationIT {
     private static final String OWN = "hospital-a";
 
     @TempDir
-    private static Path directory;
+    private Path directory;
 
     @AutoClose
     private EmbeddedConsortium consortium;
 
-    @Test
-    void republishesAmendmentThatKafkaLostBeforeAnyConsumerReadIt() throws Exception {
+    private Amendment amendment;
+
+    @BeforeEach
+    void start() throws Exception {
         consortium = new EmbeddedConsortium(directory);
         consortium.start(OWN);
-        Amendment amendment = signedAmendment();
-        JsonObject body = new JsonObject(CanonicalJson.text(amendment.tree()));
+        amendment = signedAmendment();
+    }
+
+    @Test
+    void republishesAmendmentThatKafkaLostBeforeAnyConsumerReadIt() throws Exception {
         BrokerDiskSnapshot before = consortium.brokerDisk();
         blockConsumers();
-        assertThat(await(consortium.post(OWN, "/v1/consortium/amendments", body))
-                        .statusCode())
-                .isEqualTo(200);
+        submitAmendment();
 
         consortium.restartBroker(before);
 
+        awaitAmendmentInKafka();
+    }
+
+    @Test
+    void republishesAmendmentAfterKafkaLostTheReadersPosition() throws Exception {
+        submitAmendment();
+        awaitAmendmentInKafka();
+
+        RetentionSimulator.overtakeReaders(
+                KafkaSettings.at(consortium.broker.bootstrapServers()), new TopicLane(Topic.CONSORTIUM, 0));
+
+        awaitAmendmentInKafka();
+    }
+
+    private void submitAmendment() {
+        JsonObject body = new JsonObject(CanonicalJson.text(amendment.tree()));
+        assertThat(await(consortium.post(OWN, "/v1/consortium/amendments", body))
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    private void awaitAmendmentInKafka() {
         eventually(() -> assertThat(LogContents.events(consortium.log, Topic.CONSORTIUM, 1))
                 .contains(new AmendmentSigned(amendment)));
     }

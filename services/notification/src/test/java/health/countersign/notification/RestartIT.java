@@ -3,12 +3,17 @@ package health.countersign.notification;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.log.PositionsLostException;
+import health.countersign.platform.log.RetentionSimulator;
 import health.countersign.platform.log.Topic;
+import health.countersign.platform.log.TopicLane;
 import health.countersign.processes.LongRunning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +92,27 @@ class RestartIT {
 
         RecordingWebSocket recent = fixture.listen(TestMembers.RIVERSIDE, "?cursor=recent");
         until(() -> recent.ids().containsAll(early));
+    }
+
+    @Test
+    void requiresRestartWhenKafkaLosesItsPositionAndResumesAfterIt() throws Exception {
+        List<Throwable> uncaught = new CopyOnWriteArrayList<>();
+        Thread.UncaughtExceptionHandler original = Thread.getDefaultUncaughtExceptionHandler();
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> uncaught.add(failure));
+        try {
+            RetentionSimulator.overtakeReaders(KafkaSettings.at(fixture.brokers()), new TopicLane(Topic.ANSWERS, 1));
+            until(() -> !uncaught.isEmpty());
+        } finally {
+            Thread.setDefaultUncaughtExceptionHandler(original);
+        }
+        assertThat(uncaught.get(0)).isInstanceOf(Error.class).hasCauseInstanceOf(PositionsLostException.class);
+
+        fixture.restart(20_000, NotificationFixture.DEFAULTS);
+        RecordingWebSocket listener = fixture.listen(TestMembers.RIVERSIDE, "?cursor=now");
+        until(() -> !listener.messages("subscribed").isEmpty());
+        commit(1);
+
+        until(() -> listener.ids().size() == STEPS);
     }
 
     private void commit(int changes) {

@@ -2,10 +2,14 @@ package health.countersign.validator;
 
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Event.BatchDrafted;
 import health.countersign.domain.Event.TransactionAssembled;
 import health.countersign.domain.Proposal;
+import health.countersign.platform.log.RetentionSimulator;
+import health.countersign.platform.log.Topic;
+import health.countersign.platform.log.TopicLane;
 import health.countersign.processes.ChildJvmProcess;
 import health.countersign.processes.LongRunning;
 import java.nio.file.Path;
@@ -111,6 +115,25 @@ class KilledValidatorIT {
 
             two.kill();
 
+            LedgerAssertions.assertEachOnceOnTheLedger(fixture, proposals);
+        }
+    }
+
+    @Test
+    void exitsWhenKafkaLosesItsPositionAndResumesAfterRestart() throws Exception {
+        try (ValidatorFixture fixture = new ValidatorFixture(directory, 1)) {
+            ChildJvmProcess first = child(fixture, "one");
+            submit(fixture);
+            fixture.awaitCommitted(proposals);
+
+            RetentionSimulator.overtakeReaders(fixture.kafka, new TopicLane(Topic.OUTCOMES, 0));
+
+            until(() -> !first.process().isAlive());
+            assertThat(first.process().exitValue()).isEqualTo(3);
+            assertThat(first.output()).contains("PositionsLostException");
+            fixture.watchBatchesAndOutcomes();
+            submit(fixture);
+            replace(fixture, first).kill();
             LedgerAssertions.assertEachOnceOnTheLedger(fixture, proposals);
         }
     }

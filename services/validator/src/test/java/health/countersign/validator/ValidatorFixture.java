@@ -92,6 +92,12 @@ final class ValidatorFixture implements AutoCloseable {
         members.geneses()
                 .forEach(genesis -> until(() -> await(ledger.find(genesis.id())).isPresent()));
         await(log.readAll("members", TopicLane.all(Set.of(Topic.PROPOSALS), lanes), this::approveAll));
+        watchBatchesAndOutcomes();
+    }
+
+    /** Opens the reader that signs batches and fills {@link #seen}. Call it again if Kafka has lost its position. */
+    void watchBatchesAndOutcomes() {
+        int lanes = members.document().lanes();
         await(log.readAll("sealers", TopicLane.all(Set.of(Topic.BATCHES, Topic.OUTCOMES), lanes), this::watch));
     }
 

@@ -135,9 +135,19 @@ public final class EpochStartRequester {
             reader = log.canReadAndWrite(Topic.CONSORTIUM)
                     .onFailure(unavailable -> ticks = 0)
                     .compose(this::subscribe);
-            reader.onSuccess(joined -> reconcile());
+            reader.onSuccess(opened -> {
+                opened.ended().onFailure(this::resubscribe);
+                reconcile();
+            });
         }
         return reader.map(true).otherwise(false);
+    }
+
+    /** Replaces a reader whose position Kafka has lost, for example because the topic was recreated. */
+    private void resubscribe(Throwable positionLost) {
+        reader = Future.failedFuture(positionLost);
+        truncated = true;
+        ensureSubscribed();
     }
 
     private Future<EventReader> subscribe(boolean usable) {

@@ -1,5 +1,6 @@
 package health.countersign.platform.log;
 
+import health.countersign.platform.operations.FatalErrorHandler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -112,6 +113,15 @@ public final class EventReader {
      */
     public Future<Void> ended() {
         return ended.future();
+    }
+
+    /**
+     * Makes the process exit if Kafka loses this reader's position. Call it for a reader without which the program cannot
+     * work, if the program rebuilds that reader's state at startup.
+     */
+    public void exitIfPositionIsLost() {
+        ended().onFailure(lost -> FatalErrorHandler.escalate(
+                new Error("Kafka no longer has this program's read position; the program must be restarted", lost)));
     }
 
     /** Stops dispatching, waits for work in progress, and closes the reader. */

@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles JVM errors, such as running out of memory or failing to load a class. After such an error the state of the
- * process is unknown, so it exits and its supervisor restarts it.
+ * Handles errors from which only a restart recovers, such as running out of memory or failing to load a class. After
+ * such an error the process exits, and its supervisor restarts it.
  */
 public final class FatalErrorHandler {
     /** The exit code that the JVM itself uses with {@code -XX:+ExitOnOutOfMemoryError}. */

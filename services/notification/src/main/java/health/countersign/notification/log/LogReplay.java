@@ -36,6 +36,7 @@ final class LogReplay implements LaneSequencerFeeder.Listener {
     void attach(LaneSequencerFeeder from, EventReader logReader) {
         this.sequencers = from;
         this.reader = logReader;
+        logReader.ended().onFailure(lost -> signal.run());
         if (closed) {
             close();
         }
@@ -51,6 +52,11 @@ final class LogReplay implements LaneSequencerFeeder.Listener {
         entries.addAll(emitted);
         wasFull |= isFull();
         signal.run();
+    }
+
+    /** Returns whether reading has stopped, because Kafka deleted records before this replay reached them. */
+    boolean hasLostPosition() {
+        return reader.ended().failed();
     }
 
     Optional<PositionedNotification> poll() {

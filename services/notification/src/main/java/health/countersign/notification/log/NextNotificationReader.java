@@ -51,6 +51,9 @@ public final class NextNotificationReader {
         void failed(Throwable failure);
     }
 
+    /** An entry number that precedes all buffered entries, so that reading continues from Kafka. */
+    private static final long BEFORE_BUFFER = -1;
+
     private final NotificationBuffer window;
     private final ReplayFactory replayFactory;
     private final SubscriptionPosition position;
@@ -132,12 +135,13 @@ public final class NextNotificationReader {
             return entry;
         }
         from.advanceIfDrained(position);
-        if (!window.covers(position)) {
+        boolean reachedBuffer = window.covers(position);
+        if (!reachedBuffer && !from.hasLostPosition()) {
             return Optional.empty();
         }
         from.close();
         replay = Optional.empty();
-        nextEntry = window.first();
+        nextEntry = reachedBuffer ? window.first() : BEFORE_BUFFER;
         return nextFromBuffer();
     }
 

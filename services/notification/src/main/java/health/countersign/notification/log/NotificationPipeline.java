@@ -108,6 +108,7 @@ public final class NotificationPipeline {
                 .read("notification", from)
                 .compose(opened -> {
                     reader = opened;
+                    opened.exitIfPositionIsLost();
                     return opened.caughtUp();
                 })
                 .compose(v -> sequencers.whenEmitted())

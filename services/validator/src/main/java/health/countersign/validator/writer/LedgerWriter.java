@@ -96,6 +96,7 @@ public final class LedgerWriter {
         return readOutcomes(group)
                 .compose(sameLog -> sameLog ? Future.succeededFuture() : resetAndReadOutcomes(group))
                 .compose(v -> {
+                    reader.exitIfPositionIsLost();
                     follower = LaneFollower.start(vertx, ledger, followed(), pollInterval);
                     membership = new WriterGroupMembership(log, group, this::write);
                     return membership.join();
