@@ -5,11 +5,13 @@ import health.countersign.fhir.authorization.AuthorizationFinding.Cause;
 import health.countersign.fhir.authorization.AuthorizationFinding.Denial;
 import health.countersign.fhir.authorization.AuthorizationItem.Grant;
 import health.countersign.fhir.claim.ClaimIndex;
+import health.countersign.fhir.claim.Payer;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +28,12 @@ final class BillChecker {
     private final Map<PayerKey, List<ItemAllowance>> byNumber = new HashMap<>();
     private final Map<PayerKey, List<ItemAllowance>> byProvider = new HashMap<>();
     private final Map<List<Object>, Optional<Coverage>> coveredServices = new HashMap<>();
+    private final Set<PayerKey> billedPlans = new HashSet<>();
     private final List<AuthorizationFinding> findings = new ArrayList<>();
     private final Map<String, List<JsonNode>> bills = new HashMap<>();
     private final Map<String, List<JsonNode>> denialResponses = new HashMap<>();
 
-    /** A number or a provider at one payer. Two payers can issue the same number. */
+    /** A number, a provider or a health plan at one payer. Two payers can issue the same number. */
     private record PayerKey(String payer, String value) {}
 
     /** The approvals that cover a line. They are exact if they state the line's code. */
@@ -64,6 +67,12 @@ final class BillChecker {
 
     BillAudit check(Function<JsonNode, Optional<String>> payerOf) {
         if (!byProvider.isEmpty()) {
+            index.claims().stream()
+                    .filter(ClaimIndex::isBill)
+                    .forEach(bill -> payerOf.apply(bill)
+                            .map(payer -> new PayerKey(
+                                    payer, Payer.listedIn(bill).get(0).key()))
+                            .ifPresent(billedPlans::add));
             validBills().forEach(bill -> payerOf.apply(bill).ifPresent(payer -> checkBill(bill, payer)));
         }
         return new BillAudit(findings, bills, denialResponses);
@@ -126,7 +135,7 @@ final class BillChecker {
     /** A service that another bill repeats, as a resubmission or a secondary claim does, uses its quantity once. */
     private CheckedLine checkLine(BilledLine line, String payer, int occurrence) {
         PayerKey provider = new PayerKey(payer, provider(line.bill()));
-        List<ItemAllowance> candidates = line.numbers().isEmpty()
+        List<ItemAllowance> candidates = line.numbers().isEmpty() && !isForLaterPlan(line.bill(), payer)
                 ? byProvider.getOrDefault(provider, List.of())
                 : line.numbers().stream()
                         .flatMap(number -> byNumber.getOrDefault(new PayerKey(payer, number), List.of()).stream())
@@ -141,6 +150,17 @@ final class BillChecker {
                 .or(() -> cover(line, candidates));
         coveredServices.merge(service, coverage, (earlier, later) -> later.or(() -> earlier));
         return new CheckedLine(line, candidates, coverage);
+    }
+
+    /**
+     * Returns whether the payer also receives the bills of a health plan that pays before this bill's plan. Its approvals
+     * then belong to that plan, unless this bill states their number.
+     */
+    private boolean isForLaterPlan(JsonNode bill, String payer) {
+        List<Payer> plans = Payer.listedIn(bill);
+        return plans.stream()
+                .filter(plan -> plan.rank() < plans.get(0).rank())
+                .anyMatch(plan -> billedPlans.contains(new PayerKey(payer, plan.key())));
     }
 
     private static Optional<Coverage> cover(BilledLine line, List<ItemAllowance> candidates) {

@@ -223,6 +223,32 @@ class BillCheckerTest extends AuthorizationTestBase {
     }
 
     @Test
+    void billWithoutANumberUsesTheApprovedQuantity() {
+        approve();
+        bill("earlier", 8, "insurance:[]");
+        bill("b", 10);
+
+        assertThat(findings()).containsExactly("b/1 quantity");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,active,'',", "true,cancelled,'',", "true,active,A-1,approved", "false,active,'',number-omitted"})
+    void secondaryPlanIsNotBoundByThePrimaryPlansApproval(
+            boolean sameMember, String status, String number, String cause) {
+        String primary = sameMember ? PAYER : "other";
+        approve();
+        bill("primary", 10, "insurer:{identifier:{value:'%s'}}".formatted(primary), "status:'%s'".formatted(status));
+        bill(
+                "b",
+                10,
+                "insurance:[{sequence:2,focal:true,preAuthRef:['%s']},{sequence:1,coverage:{display:'%s'}}]"
+                        .formatted(number, primary));
+        deny("b");
+
+        assertThat(findings()).isEqualTo(cause == null ? List.of() : List.of("b/1 " + cause));
+    }
+
+    @Test
     void denialCannotIgnoreALaterApproval() {
         bill("b", 10);
         deny("b");
