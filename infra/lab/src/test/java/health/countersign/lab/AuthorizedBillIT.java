@@ -154,7 +154,7 @@ class AuthorizedBillIT extends X12PayerTestBase {
                 "ClaimResponse",
                 "decision-" + number,
                 pas.decision(row.getString("request"), statedTime, code -> "A1")
-                        + PasMessages.issuing("AUTH-" + number, LocalDate.of(2026, 3, 20)));
+                        + PasMessages.issuing("AUTH-" + number, LocalDate.of(2026, 2, 19), LocalDate.of(2026, 3, 20)));
         until(() -> text(queue + "&list=all"), rows -> rows.contains("AUTH-" + number));
         return row.getString("card");
     }

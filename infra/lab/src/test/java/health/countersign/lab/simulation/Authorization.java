@@ -52,7 +52,8 @@ record Authorization(
         return codes.stream().map(this::action).anyMatch("A3"::equals);
     }
 
-    LocalDate lastApprovedDay() {
+    /** Returns the only approved day. In a longer period, the bills of other visits would use up the approval. */
+    LocalDate approvedDay() {
         return story == Story.APPROVED_FOR_EARLIER_DAYS ? day.minusDays(1) : day;
     }
 

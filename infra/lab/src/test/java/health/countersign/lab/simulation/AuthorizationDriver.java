@@ -1,6 +1,7 @@
 package health.countersign.lab.simulation;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
@@ -21,12 +22,11 @@ record AuthorizationDriver(ConsortiumDriver driver, Authorization authorization)
                     """.formatted(EXTENSION_DAYS));
         }
         if (authorization.isDecided()) {
+            LocalDate day = authorization.approvedDay();
             decide(
                     request,
                     authorization::action,
-                    authorization.isIssued()
-                            ? PasMessages.issuing(authorization.number(), authorization.lastApprovedDay())
-                            : "");
+                    authorization.isIssued() ? PasMessages.issuing(authorization.number(), day, day) : "");
         }
     }
 

@@ -80,11 +80,11 @@ public record PasMessages(String patient, List<String> codes) {
                 """.formatted(COMMON.formatted(patient, created), request, items(DECIDED_ITEM, action)));
     }
 
-    /** Returns the fields to append to a decision that issues a number, which is valid for the 30 days up to a day. */
-    public static String issuing(String number, LocalDate lastDay) {
+    /** Returns the fields to append to a decision that issues a number, which is valid in the given period. */
+    public static String issuing(String number, LocalDate firstDay, LocalDate lastDay) {
         return """
                 , "preAuthRef": "%s", "preAuthPeriod": {"start": "%s", "end": "%s"}
-                """.formatted(number, lastDay.minusDays(29), lastDay);
+                """.formatted(number, firstDay, lastDay);
     }
 
     private String items(String template, UnaryOperator<String> value) {
