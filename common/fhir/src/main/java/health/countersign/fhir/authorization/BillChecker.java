@@ -153,8 +153,8 @@ final class BillChecker {
     }
 
     /**
-     * Returns whether the payer also receives the bills of a health plan that pays before this bill's plan. Its approvals
-     * then belong to that plan, unless this bill states their number.
+     * Returns whether the payer also receives the bills of a health plan that pays before this bill's plan. Its
+     * approvals then belong to that plan, unless this bill states their number.
      */
     private boolean isForLaterPlan(JsonNode bill, String payer) {
         List<Payer> plans = Payer.listedIn(bill);

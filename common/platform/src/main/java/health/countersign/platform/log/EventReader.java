@@ -116,8 +116,8 @@ public final class EventReader {
     }
 
     /**
-     * Makes the process exit if Kafka loses this reader's position. Call it for a reader without which the program cannot
-     * work, if the program rebuilds that reader's state at startup.
+     * Makes the process exit if Kafka loses this reader's position. Call it for a reader without which the program
+     * cannot work, if the program rebuilds that reader's state at startup.
      */
     public void exitIfPositionIsLost() {
         ended().onFailure(lost -> FatalErrorHandler.escalate(
