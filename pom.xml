@@ -78,6 +78,8 @@
     <it.names>**/MemberIT, **/EventsIT</it.names>
     <!-- The excluded JUnit tags. Campaigns are slow or need external programs; see the profile "campaigns". -->
     <tests.excluded>campaign</tests.excluded>
+    <!-- Only releases and campaign tests need a bill of materials, for which Maven downloads many more POM files. -->
+    <cyclonedx.skip>true</cyclonedx.skip>
     <!-- Jazzer's bug detectors instrument all classes of the JVM, which takes ten seconds per module. -->
     <jazzer.hooks>false</jazzer.hooks>
     <!--
@@ -1220,9 +1222,38 @@
 
   <profiles>
     <profile>
+      <!-- The formatter's check, Checkstyle, Error Prone and all tests, as CI runs them. -->
+      <id>campaigns</id>
+      <activation>
+        <property>
+          <name>env.CAMPAIGNS</name>
+        </property>
+      </activation>
+      <properties>
+        <it.names>**/*IT</it.names>
+        <tests.excluded/>
+        <cyclonedx.skip>false</cyclonedx.skip>
+        <jazzer.hooks>true</jazzer.hooks>
+        <!-- As a javac plugin, Error Prone would be loaded and warmed up again for each source folder. -->
+        <maven.compiler.compilerId>javac-with-errorprone</maven.compiler.compilerId>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!--
         For quick iteration: no formatter, Checkstyle or warnings. It has its own output directory, so that a full build
-        never mistakes its classes for checked ones.
+        never mistakes its classes for checked ones. It follows "campaigns", so that its properties take precedence.
       -->
       <id>quick</id>
       <properties>
@@ -1245,34 +1276,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <!-- The formatter's check, Checkstyle, Error Prone and all tests, as CI runs them. -->
-      <id>campaigns</id>
-      <activation>
-        <property>
-          <name>env.CAMPAIGNS</name>
-        </property>
-      </activation>
-      <properties>
-        <it.names>**/*IT</it.names>
-        <tests.excluded/>
-        <jazzer.hooks>true</jazzer.hooks>
-        <!-- As a javac plugin, Error Prone would be loaded and warmed up again for each source folder. -->
-        <maven.compiler.compilerId>javac-with-errorprone</maven.compiler.compilerId>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-checkstyle-plugin</artifactId>
-          </plugin>
-        </plugins>
       </build>
     </profile>
     <profile>
@@ -1331,6 +1334,7 @@
       <id>dist</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <cyclonedx.skip>false</cyclonedx.skip>
       </properties>
       <build>
         <pluginManagement>
