@@ -84,6 +84,8 @@ final class FakeFhirServer implements AutoCloseable {
                     .setStatusCode(card == null ? 404 : 200)
                     .end(JsonObject.of("state", "committed", "final", true, "card", card)
                             .encode());
+        } else if (request.path().endsWith("/import-gaps")) {
+            request.response().setStatusCode(204).end();
         } else if (acceptedBundles > 0) {
             acceptedBundles--;
             request.response().end(commit(body.toJsonObject()).encode());
