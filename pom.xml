@@ -64,11 +64,15 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.lint>-Xlint:all,-processing,-serial,-classfile,-path</java.lint>
+    <!-- The heap and the metaspace of test JVMs start large, because each step of growth costs a full collection. -->
+    <test.jvm>-Xms1g -Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC ${test.jit}</test.jvm>
     <!--
-      Test JVMs are too short-lived to benefit from the optimizing JIT compiler. Their heap and metaspace start large,
-      because every step of growth costs a full garbage collection.
+      Most test JVMs are too short-lived to benefit from the optimizing JIT compiler. A module whose campaigns keep a
+      JVM busy for minutes sets "test.jit" to "test.jit.busy", in which the profile "campaigns" enables that compiler.
     -->
-    <test.jvm>-Xms1g -Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
+    <test.jit.quick>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit.quick>
+    <test.jit.busy>${test.jit.quick}</test.jit.busy>
+    <test.jit>${test.jit.quick}</test.jit>
     <test.jvm.platform/>
     <argLine>${test.jvm} ${test.jvm.platform}</argLine>
     <!-- The number of JVMs for a module's unit and integration tests. Modules on the critical path use more. -->
@@ -1232,6 +1236,8 @@
       <properties>
         <it.names>**/*IT</it.names>
         <tests.excluded/>
+        <!-- With less inlining, the optimizing compiler pays off after about two minutes. -->
+        <test.jit.busy>-XX:MaxInlineLevel=6 -XX:FreqInlineSize=80 -XX:InlineSmallCode=500 -XX:ReservedCodeCacheSize=400m</test.jit.busy>
         <cyclonedx.skip>false</cyclonedx.skip>
         <jazzer.hooks>true</jazzer.hooks>
         <!-- As a javac plugin, Error Prone would be loaded and warmed up again for each source folder. -->

@@ -17,6 +17,7 @@
     <!-- The integration tests run in infra/integration, so that dependent modules do not wait for them. -->
     <skipITs>true</skipITs>
     <test.forks>2</test.forks>
+    <test.jit>${test.jit.busy}</test.jit>
   </properties>
 
   <dependencies>

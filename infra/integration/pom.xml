@@ -22,6 +22,7 @@
     <!-- This module has only tests, so there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
     <it.forks>3</it.forks>
+    <test.jit>${test.jit.busy}</test.jit>
   </properties>
 
   <dependencies>

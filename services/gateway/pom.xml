@@ -13,6 +13,10 @@
   <artifactId>countersign-gateway</artifactId>
   <name>Countersign: HL7 v2, C-CDA and X12 gateway</name>
 
+  <properties>
+    <test.jit>${test.jit.busy}</test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>health.countersign</groupId>
