@@ -23,6 +23,20 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <!-- Only orders the build: after the gateway's tests, the remaining modules leave a processor free. -->
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-gateway</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The modules whose tests run here. -->
     <dependency>
       <groupId>health.countersign</groupId>
