@@ -75,7 +75,9 @@ class SubmitRecordsIT {
         ConsortiumClients clients = cli.clients();
         String key = UUID.randomUUID().toString();
         return card.isEmpty()
-                ? clients.members().open(author, change, key).await()
+                ? clients.retrying()
+                        .send(() -> clients.members().open(author, change, key))
+                        .await()
                 : clients.retrying()
                         .sendUntilFound(() -> clients.members().submit(author, card, change, key))
                         .await();
