@@ -97,7 +97,7 @@ public final class LedgerFollowerService {
                 .store()
                 .read(session -> {
                     self.loadEpochs(session);
-                    return isApplied(session, lane, end);
+                    return isApplied(session, self, lane, end);
                 })
                 .compose(reached -> {
                     if (reached) {
@@ -137,14 +137,19 @@ public final class LedgerFollowerService {
                 .store()
                 .read(session -> IntStream.range(0, initialHeads.size())
                         .allMatch(lane ->
-                                initialHeads.get(lane).stream().allMatch(end -> isApplied(session, lane, end))));
+                                initialHeads.get(lane).stream().allMatch(end -> isApplied(session, self, lane, end))));
     }
 
-    static boolean isApplied(SqlSession session, int lane, String transaction) {
+    /**
+     * Returns whether a lane has reached or passed a transaction. The genesis transaction is not stored with the
+     * applied ones, but every head follows from it.
+     */
+    static boolean isApplied(SqlSession session, LocalMember self, int lane, String transaction) {
+        boolean isGenesis = self.consortium().lanes().get(lane).equals(transaction);
         return new CommittedChangeTable(session).isApplied(transaction)
                 || new LaneHeadTable(session)
                         .head(lane)
-                        .filter(head -> head.transaction().equals(transaction))
+                        .filter(head -> isGenesis || head.transaction().equals(transaction))
                         .isPresent();
     }
 
@@ -215,9 +220,9 @@ public final class LedgerFollowerService {
             // A ledger that is behind this organization reports a head that will not be delivered again.
             memberContext
                     .store()
-                    .read(session -> isApplied(session, number, head.get().id()))
+                    .read(session -> isApplied(session, self, number, head.get().id()))
                     .onSuccess(known -> {
-                        if (known || head.get().id().equals(lane)) {
+                        if (known) {
                             onApplied(head.get());
                         }
                     });

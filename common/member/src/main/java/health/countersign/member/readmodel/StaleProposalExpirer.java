@@ -147,7 +147,7 @@ public final class StaleProposalExpirer {
     private Future<Void> endLost(int lane, LogTimes times, Transaction head, int attempts) {
         return memberContext
                 .store()
-                .write(session -> LedgerFollowerService.isApplied(session, lane, head.id())
+                .write(session -> LedgerFollowerService.isApplied(session, self, lane, head.id())
                         ? Optional.of(endLost(session, lane, times))
                         : NOT_YET)
                 .compose(ended -> {
