@@ -102,7 +102,8 @@ record CheckApi(CheckDependencies checks, ChangeUpdateNotifier waiters, AccessAu
 
     private static CheckCursor since(String time) {
         try {
-            return new CheckCursor(Instant.parse(time).toEpochMilli(), "", 0);
+            // The plus sign of an offset arrives as a space unless the client has percent-encoded it.
+            return new CheckCursor(Instant.parse(time.replace(' ', '+')).toEpochMilli(), "", 0);
         } catch (DateTimeException | ArithmeticException invalid) {
             throw new IllegalArgumentException(invalid);
         }

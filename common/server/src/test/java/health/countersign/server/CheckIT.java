@@ -93,8 +93,11 @@ class CheckIT extends MemberApiTestBase {
         awaitStatuses("matched", "unmatched", "unmatched", "unmatched");
         assertThat(workList(HOSPITAL)).containsExactly(2, 3);
         assertThat(auditedReads(OFFICE, card)).contains("check");
-        for (String query :
-                List.of("number=" + claim, "response=" + patient, "since=" + stored.getString("received"))) {
+        for (String query : List.of(
+                "number=" + claim,
+                "response=" + patient,
+                "since=" + stored.getString("received"),
+                "since=" + stored.getString("received").replace("Z", "+00:00"))) {
             assertThat(texts(read(OFFICE, "/v1/checks?" + query).getJsonArray("checks"), "id"))
                     .containsExactly(stored.getString("id"));
         }

@@ -73,7 +73,8 @@ public final class X12Routes {
 
     private static Instant instant(String text) {
         try {
-            return Instant.parse(text);
+            // The plus sign of an offset arrives as a space unless the client has percent-encoded it.
+            return Instant.parse(text.replace(' ', '+'));
         } catch (DateTimeException invalid) {
             throw Problems.malformed("'since' must be a timestamp such as 2026-03-09T00:00:00Z.");
         }

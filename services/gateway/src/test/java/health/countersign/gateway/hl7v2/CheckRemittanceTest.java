@@ -70,6 +70,7 @@ class CheckRemittanceTest extends CheckRemittanceTestBase {
         assertThat(service.checks.toString()).contains("\"office\":\"billing-office\"");
         assertThat(office("since=" + Instant.EPOCH))
                 .contains("BPR*I*1500*C*ACH************20260321", "PLB*1234567893*20261231*CT:APRIL*-1500");
+        assertThat(office("since=2020-01-01T01:00:00+01:00")).contains("TRN*1*EFT-7*1391000001");
     }
 
     @Test
