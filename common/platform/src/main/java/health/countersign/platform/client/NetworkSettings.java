@@ -49,6 +49,15 @@ public record NetworkSettings(List<Path> trust, Optional<ProxySettings> proxy) {
     }
 
     /**
+     * Reads only the network settings of a program's settings file. Environment variables override the file.
+     *
+     * @throws SettingsException if a network setting is malformed or unknown
+     */
+    public static NetworkSettings load(Path file) {
+        return Settings.loadPart(Root.class, file).network();
+    }
+
+    /**
      * Applies the settings to the whole process. Call this method before the process opens its first connection.
      *
      * @throws SettingsException if a file in {@code trust} cannot be read or contains no certificate

@@ -18,6 +18,7 @@ import health.countersign.gateway.GatewayVerticle;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.platform.VerticleDependencies;
+import health.countersign.platform.client.NetworkSettings;
 import health.countersign.platform.operations.HealthCheckRegistry;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
@@ -52,7 +53,8 @@ public final class LocalGatewayRunner implements AutoCloseable {
     private Vertx vertx;
 
     /**
-     * Creates the instance without starting any gateway.
+     * Creates the instance without starting any gateway. The gateways share this process, so the {@code network}
+     * settings of the file apply to the whole process from now on.
      *
      * @param useDefaultPorts whether to use the default ports where they are free; otherwise any free ports are used
      * @param settings a file of settings that override the defaults of each gateway
@@ -61,6 +63,19 @@ public final class LocalGatewayRunner implements AutoCloseable {
         this.files = files;
         this.useDefaultPorts = useDefaultPorts;
         this.overrides = settings.map(LocalGatewayRunner::read).orElseGet(YAML::createObjectNode);
+        settings.filter(file -> overrides.has("network")).ifPresent(LocalGatewayRunner::installNetworkSettings);
+    }
+
+    private static void installNetworkSettings(Path file) {
+        try {
+            NetworkSettings.load(file).install();
+        } catch (SettingsException invalid) {
+            throw invalidSettings(invalid);
+        }
+    }
+
+    private static CommandFailure invalidSettings(SettingsException invalid) {
+        return CommandFailure.usage("invalid gateway settings: " + invalid.getMessage());
     }
 
     private static JsonNode read(Path file) {
@@ -102,7 +117,7 @@ public final class LocalGatewayRunner implements AutoCloseable {
                             CommandFailure.unreachable("could not start a gateway: " + failure.getMessage(), failure)))
                     .await();
         } catch (SettingsException invalid) {
-            throw CommandFailure.usage("invalid gateway settings: " + invalid.getMessage());
+            throw invalidSettings(invalid);
         } catch (IOException unreadable) {
             throw CommandFailure.unreachable("could not start a gateway: " + unreadable.getMessage(), unreadable);
         }
@@ -172,7 +187,7 @@ public final class LocalGatewayRunner implements AutoCloseable {
         return running.get(organization).mllpPort(GatewaySettingsWriter.ENDPOINT);
     }
 
-    /** Returns human-readable lines that list the addresses of the gateways. */
+    /** Returns human-readable lines that list the addresses of the gateways, and any settings without effect. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         running.keySet()
@@ -181,6 +196,10 @@ public final class LocalGatewayRunner implements AutoCloseable {
             lines.add(0, "Addresses for sending HL7 v2 over MLLP and for listing pending or refused messages:");
             lines.add("");
         }
+        Stream.of("logs", "management")
+                .filter(overrides::has)
+                .forEach(key -> lines.add("The gateway setting '" + key + "' is ignored, because the gateways run"
+                        + " inside the process of 'up'."));
         return lines;
     }
 

@@ -55,11 +55,7 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
      * @return the path of the service's settings file
      */
     public Path add(Optional<URI> address) throws IOException {
-        Path file = Stream.of("medical.yaml", "billing.yaml", "insurance.yaml")
-                .map(folder()::resolve)
-                .filter(Files::exists)
-                .findFirst()
-                .orElseThrow(() -> CommandFailure.usage("no service settings file found in " + folder()));
+        Path file = serviceSettings();
         ObjectNode service = (ObjectNode) YAML.readTree(file.toFile());
         ObjectNode unchanged = service.deepCopy();
         ObjectNode issuers = service.withObject("/auth/issuers");
@@ -93,6 +89,16 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
             YAML.writeValue(file.toFile(), service);
         }
         return file;
+    }
+
+    private Path serviceSettings() {
+        return Stream.of("medical.yaml", "billing.yaml", "insurance.yaml")
+                .map(folder()::resolve)
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.usage("no service settings file found in " + folder()
+                        + "; if this consortium runs with 'countersign up', pass --gateway " + organization
+                        + " to that command instead"));
     }
 
     /**
