@@ -7,6 +7,7 @@ import health.countersign.json.StrictJson;
 import health.countersign.ledger.Ledger.Committed;
 import health.countersign.ledger.Ledger.Subscription;
 import health.countersign.network.OutboundProxy;
+import health.countersign.network.TlsFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -111,7 +112,7 @@ final class CommitNotificationClient {
                         LOG.warn(
                                 "Cannot connect to the ledger's event stream at {}: {}",
                                 nodes.get(node),
-                                failure.getMessage());
+                                TlsFailures.explain(failure).getMessage());
                         scheduleReconnect();
                     })
                     .mapEmpty();

@@ -50,6 +50,20 @@ class CommandNetworkTest {
     }
 
     @Test
+    void saysWhyACertificateWasRejected() throws Exception {
+        int port = vertx.createHttpServer(
+                        TestCertificate.create(folder, "localhost").serverOptions())
+                .requestHandler(request -> request.response().end())
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        Path otherAuthority = TestCertificate.create(folder, "other.example").pem();
+
+        assertThat(run(otherAuthority, "status", "--url", "https://localhost:" + port))
+                .contains("certificate was rejected", "network.trust");
+    }
+
+    @Test
     void namesTrustFileThatIsMissing() throws IOException {
         assertThat(run(folder.resolve("missing.pem"), "status")).contains("missing.pem cannot be read");
     }

@@ -2,6 +2,7 @@ package health.countersign.platform.client;
 
 import health.countersign.network.OutboundProxy;
 import health.countersign.network.RedirectException;
+import health.countersign.network.TlsFailures;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
@@ -109,6 +110,7 @@ public final class BoundedHttpClient {
                 .setReadIdleTimeout(IDLE_TIMEOUT_SECONDS));
         return downloadClient
                 .request(options)
+                .recover(failure -> Future.failedFuture(TlsFailures.explain(failure)))
                 .compose(request -> request.send()
                         .compose(response -> {
                             // Without a handler, Vert.x logs the reset of an unread response as an error.
@@ -140,6 +142,7 @@ public final class BoundedHttpClient {
         Future<HttpClientRequest> connected =
                 client.request(options(method, uri, headers).setConnectTimeout(timeout.toMillis()));
         return connected
+                .recover(failure -> Future.failedFuture(TlsFailures.explain(failure)))
                 .compose(request -> abandoned.get()
                         ? Future.<Reply>failedFuture("the request has timed out")
                         : request.send(body).compose(this::read))

@@ -2,6 +2,7 @@ package health.countersign.platform.http;
 
 import health.countersign.network.OutboundProxy;
 import health.countersign.network.RedirectException;
+import health.countersign.network.TlsFailures;
 import health.countersign.platform.auth.GatewayLocation;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -109,7 +110,9 @@ public final class GatewayClient {
     }
 
     private static ProblemException unavailable(Throwable failure) {
-        LOG.atWarn().addKeyValue("failure", failure.toString()).log("failed to forward a request to the gateway");
+        LOG.atWarn()
+                .addKeyValue("failure", TlsFailures.explain(failure).toString())
+                .log("failed to forward a request to the gateway");
         return new ProblemException(
                         502,
                         "gateway-unavailable",

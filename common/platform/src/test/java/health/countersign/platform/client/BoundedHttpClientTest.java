@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BoundedHttpClientTest {
     private static final int CONNECTIONS = 32;
@@ -27,6 +30,23 @@ class BoundedHttpClientTest {
     private final String server = "http://127.0.0.1:"
             + await(vertx.createHttpServer().requestHandler(received::add).listen(0, "127.0.0.1"))
                     .actualPort();
+
+    @Test
+    void saysWhyACertificateWasRejected(@TempDir Path folder) throws Exception {
+        HttpServer untrusted = vertx.createHttpServer(
+                TestCertificate.create(folder, "localhost").serverOptions());
+        String url = "https://localhost:"
+                + await(untrusted.requestHandler(received::add).listen(0, "127.0.0.1"))
+                        .actualPort();
+
+        for (Future<?> request : List.of(
+                client.get(url, Map.of()),
+                client.download(url, Map.of(), status -> {}, body -> Future.succeededFuture()))) {
+            until(request::isComplete);
+            assertThat(request.cause())
+                    .hasMessageContainingAll("certificate was rejected", "certification path", "network.trust");
+        }
+    }
 
     @Test
     void requestThatTimesOutWhileWaitingForAConnectionIsNeverSent() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import health.countersign.domain.OrganizationId;
 import health.countersign.network.OutboundProxy;
 import health.countersign.network.RedirectException;
+import health.countersign.network.TlsFailures;
 import health.countersign.platform.auth.OutboundTokenProvider;
 import health.countersign.platform.auth.PeerServiceCallSettings;
 import io.vertx.core.Future;
@@ -90,6 +91,7 @@ final class CommitEventReader {
                 .compose(token -> client.request(OutboundProxy.requestTo(source.urlAfter(cursor))
                         .setIdleTimeout(IDLE_TIMEOUT_MILLIS)
                         .putHeader("authorization", "Bearer " + token)))
+                .recover(failure -> Future.failedFuture(TlsFailures.explain(failure)))
                 .compose(request -> request.send().compose(this::read));
     }
 

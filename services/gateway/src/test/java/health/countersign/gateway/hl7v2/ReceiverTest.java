@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.gateway.hl7v2.wire.MllpFrameDecoder;
+import health.countersign.platform.client.TestCertificate;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
@@ -62,10 +63,36 @@ class ReceiverTest {
         }
     }
 
+    @Test
+    void waitingMessageSaysThatTheReceiversCertificateWasRejected() throws Exception {
+        GatewayFixture fixture = new GatewayFixture(directory);
+        try {
+            int port = fixture.vertx
+                    .createHttpServer(
+                            TestCertificate.create(directory, "localhost").serverOptions())
+                    .requestHandler(request -> request.response().end())
+                    .listen(0, "127.0.0.1")
+                    .await()
+                    .actualPort();
+            startFeed(fixture, port, true);
+            String sent = message("ADT^A31", "1");
+
+            fixture.http("POST", "/v1/messages?format=ward", sent);
+
+            assertThat(fixture.await(sent, "waiting").path("reason").asText())
+                    .contains("certificate was rejected", "network.trust");
+        } finally {
+            fixture.vertx.close().await();
+        }
+    }
+
     private static void startFeed(GatewayFixture fixture, AtomicReference<String> code) {
-        int port = receiver(fixture.vertx, code);
-        Map<String, Object> ward =
-                Map.of("host", "127.0.0.1", "port", port, "events", "http://127.0.0.1:" + fixture.service.port);
+        startFeed(fixture, receiver(fixture.vertx, code), false);
+    }
+
+    private static void startFeed(GatewayFixture fixture, int port, boolean tls) {
+        Map<String, Object> ward = Map.of(
+                "host", "127.0.0.1", "port", port, "tls", tls, "events", "http://127.0.0.1:" + fixture.service.port);
         fixture.stop();
         fixture.start(Map.of("feeds", Map.of("ward", ward)));
     }

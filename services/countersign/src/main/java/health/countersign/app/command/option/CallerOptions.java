@@ -11,6 +11,7 @@ import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.domain.OrganizationId;
 import health.countersign.network.OutboundProxy;
+import health.countersign.network.TlsFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -229,7 +230,9 @@ public final class CallerOptions {
         } catch (Exception unreachable) {
             // Catch Exception, because awaiting a future can throw a checked socket exception that no method declares.
             throw CommandFailure.unreachable(
-                    "cannot reach %s: %s".formatted(service, unreachable.getMessage()), unreachable);
+                    "cannot reach %s: %s"
+                            .formatted(service, TlsFailures.explain(unreachable).getMessage()),
+                    unreachable);
         }
     }
 }

@@ -14,6 +14,7 @@ import health.countersign.gateway.hl7v2.wire.Value;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
 import health.countersign.gateway.journal.UndeliveredReason;
+import health.countersign.network.TlsFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -108,8 +109,8 @@ public final class MllpSender implements MessageFormatHandler {
         return client.connect(address.port(), address.host())
                 .compose(socket ->
                         exchange(socket, content, message.numbers().get(0)).eventually(socket::close))
-                .otherwise(failure -> DeliveryResult.waiting(
-                        "The receiving system did not acknowledge the message: " + failure.getMessage()));
+                .otherwise(failure -> DeliveryResult.waiting("The receiving system did not acknowledge the message: "
+                        + TlsFailures.explain(failure).getMessage()));
     }
 
     private static Future<DeliveryResult> exchange(NetSocket socket, Buffer content, String controlId) {
