@@ -59,6 +59,7 @@ public final class SqliteEngine implements DatabaseDialect {
         SQLiteDataSource auditLog = source(auditFile, settings.durability(), lockTimeout);
         SqliteMigrator.migrate(file, StorePart.AUDIT_LOG, auditLog);
         SQLiteDataSource source = source(file, settings.durability(), lockTimeout);
+        SqliteMigrator.initialize(file, source);
         List<SqlSession> readers = new ArrayList<>();
         for (int i = 0; i < READERS; i++) {
             readers.add(new SqlSession(

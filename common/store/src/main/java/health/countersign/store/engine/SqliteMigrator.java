@@ -27,18 +27,32 @@ final class SqliteMigrator {
     private SqliteMigrator() {}
 
     /**
-     * Runs migrations under a lock that also excludes other processes. The lock is needed because replicas can start at
-     * the same time, and Flyway does not lock a SQLite file.
+     * Opens the read model once under the lock, which switches a new file to WAL mode. If two connections attempt that
+     * switch at the same time, SQLite fails one of them without waiting for the busy timeout.
+     */
+    static void initialize(Path readModel, DataSource source) throws IOException, SQLException {
+        underLock(readModel, () -> source.getConnection().close());
+    }
+
+    /**
+     * Runs migrations under the lock, because Flyway does not lock a SQLite file.
      *
      * @param readModel the read model's file, beside which the lock file for both parts is created
      */
-    static synchronized void migrate(Path readModel, StorePart part, DataSource source) throws IOException {
+    static void migrate(Path readModel, StorePart part, DataSource source) throws IOException {
+        try {
+            underLock(readModel, () -> migrate(part, source));
+        } catch (SQLException e) {
+            throw new StoreException("cannot migrate " + readModel + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Runs a step under a lock that also excludes other processes, because replicas can start at the same time. */
+    private static synchronized void underLock(Path readModel, Step step) throws IOException, SQLException {
         Path lock = readModel.resolveSibling(readModel.getFileName() + ".migration");
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.lock(); // Closing the file channel releases the lock.
-            migrate(part, source);
-        } catch (SQLException e) {
-            throw new StoreException("cannot migrate " + readModel + ": " + e.getMessage(), e);
+            step.run();
         }
     }
 
@@ -78,5 +92,9 @@ final class SqliteMigrator {
                 "SELECT concat_ws(', ', " + String.join(", ", columns) + ") FROM " + Migrations.HISTORY,
                 row -> "INSERT INTO " + Migrations.HISTORY + " VALUES (" + row.getString(1) + ")"));
         return script;
+    }
+
+    private interface Step {
+        void run() throws SQLException;
     }
 }
