@@ -181,6 +181,8 @@ class EventLogIT {
         // once the broker decompresses them.
         Map<String, Object> earlier = fixture.settings.producer();
         earlier.put("compression.type", "lz4");
+        // Wait for full batches. On a fast machine, the batches would otherwise be sent before they reach the limit.
+        earlier.put("linger.ms", 10_000);
         List<java.util.concurrent.Future<RecordMetadata>> sent = new ArrayList<>();
         try (var producer = new KafkaProducer<>(earlier, new StringSerializer(), new ByteArraySerializer())) {
             for (int number = 0; number < 12_000; number++) {
