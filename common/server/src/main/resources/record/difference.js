@@ -1,5 +1,6 @@
 // What a new version of an entry changed, in words: "dose: 5 mg → 10 mg".
 
+import { classifyLinkChange } from './link-change.js';
 import { describeElements, flatten } from './reading/elements.js';
 import { group } from './record.js';
 
@@ -36,6 +37,6 @@ export function story(changes, structures) {
     const name = `${entry.type}/${entry.id}`;
     const before = latest.get(name);
     latest.set(name, entry.resource);
-    return { ...entry, change: change.change, author: change.author, at: change.at, approvals: change.approvals, isNew: !before, differences: before ? differences(before, entry.resource, structures) : [] };
+    return { ...entry, change: change.change, author: change.author, at: change.at, approvals: change.approvals, isNew: !before, linkChange: classifyLinkChange(entry.resource, before), differences: before ? differences(before, entry.resource, structures) : [] };
   })).reverse();
 }

@@ -356,6 +356,12 @@ const en = {
   linkedBy: (names) => `Linked by ${names}`,
   linkedTo: 'Linked to',
   linkHolder: 'Decision about another record',
+  linkChanges: {
+    added: 'A link to another record was added',
+    removed: 'A link to another record was removed',
+    different: 'Another record was marked as belonging to a different person',
+    withdrawn: 'The decision that another record belongs to a different person was withdrawn',
+  },
   original: {
     title: 'Original message or document',
     download: (name) => `Download: ${name}`,
@@ -767,6 +773,12 @@ const de = {
   linkedBy: (names) => `Verknüpft von ${names}`,
   linkedTo: 'Verknüpft mit',
   linkHolder: 'Entscheidung über eine andere Akte',
+  linkChanges: {
+    added: 'Eine Verknüpfung mit einer anderen Akte wurde hinzugefügt',
+    removed: 'Eine Verknüpfung mit einer anderen Akte wurde entfernt',
+    different: 'Eine andere Akte wurde als Akte einer anderen Person gekennzeichnet',
+    withdrawn: 'Die Entscheidung, dass eine andere Akte zu einer anderen Person gehört, wurde zurückgenommen',
+  },
   original: {
     title: 'Originalnachricht oder Originaldokument',
     download: (name) => `Herunterladen: ${name}`,

@@ -57,6 +57,21 @@ test('a new dose is told as before and after', () => {
   assert.deepEqual(story(changes, structures).map((each) => [each.change, each.isNew, each.differences.length]), [['1', false, 1], ['0', true, 0]]);
 });
 
+test('the history says what each version of a link or an identity decision did', () => {
+  const links = (...others) => ['own', ...others].map((id) => ({ type: 'seealso', other: { reference: `Patient/${id}` } }));
+  const decision = (kind) => [{ url: `https://countersign.health/${kind}-person`, valueReference: { reference: 'Patient/b' } }];
+  const linkChanges = (...versions) => story(versions.map((fields) => ({ entries: [entry({ resourceType: 'Patient', id: 'p', ...fields })] })), structures)
+    .reverse().map((each) => each.linkChange);
+  const different = { extension: decision('different'), link: links() };
+
+  assert.deepEqual(linkChanges({ link: links('b', 'c') }, { link: links('b') }, { link: links() }), ['added', 'removed', 'removed']);
+  assert.deepEqual(linkChanges(different, { extension: decision('same'), link: links('b') }, different), ['different', 'added', 'different']);
+  assert.deepEqual(linkChanges(different, { link: links() }), ['different', 'withdrawn']);
+  // The history shows the differences of a Patient that has or had any other data.
+  assert.deepEqual(linkChanges({ name: [{ family: 'Weber' }], link: links('b') }, { link: links() }), [undefined, undefined]);
+  assert.deepEqual(linkChanges({ link: links('b'), deceasedBoolean: true }), [undefined]);
+});
+
 test('a date is found however it is written, and a day is the same everywhere', () => {
   assert.deepEqual(['1980-02-03', '3.2.1980', '2/3/1980', '1980', '0815', 'Miller'].map(date), ['1980-02-03', '1980-02-03', '1980-02-03', '1980', undefined, undefined]);
   assert.equal(formatDate('1980-02-03'), 'Feb 3, 1980');

@@ -76,6 +76,8 @@ class PatientIdentityPageIT extends MemberApiTestBase {
         until(() -> flags(HOSPITAL_B, card).isEmpty());
         assertThat(open(HOSPITAL_B, card)).containsText("No allergies recorded");
         assertThat(page.locator("h1")).hasText("Marta Kowalczyk");
+        assertThat(record.section("History", "Version history"))
+                .containsText("Another record was marked as belonging to a different person");
         open(HOSPITAL_B, consortium.token(HOSPITAL_B), "");
         record.search("Kowalczyk");
         assertThat(page.locator("main")).containsText("2 patients found");
@@ -100,6 +102,7 @@ class PatientIdentityPageIT extends MemberApiTestBase {
         page.goBack();
         assertThat(page.locator(".card-id")).hasCount(2);
         assertThat(page.locator(".warning")).hasCount(0);
+        assertThat(record.section("History", "Version history")).containsText("A link to another record was added");
     }
 
     @Test

@@ -168,14 +168,15 @@ public final class HistoryFormatter {
         if (marksDifferentPerson(resource)) {
             return "marked another record as belonging to a different person";
         }
-        if (resource.path("link").size() > 1) {
+        int links = resource.path("link").size();
+        if (before.filter(earlier -> earlier.path("link").size() > links).isPresent()) {
+            return "removed the link to another record";
+        }
+        if (links > 1) {
             return "added a link to another record";
         }
-        if (before.filter(HistoryFormatter::marksDifferentPerson).isPresent()) {
-            return "withdrew the decision that another record belongs to a different person";
-        }
-        return before.filter(earlier -> earlier.path("link").size() > 1).isPresent()
-                ? "removed the link to another record"
+        return before.filter(HistoryFormatter::marksDifferentPerson).isPresent()
+                ? "withdrew the decision that another record belongs to a different person"
                 : "";
     }
 

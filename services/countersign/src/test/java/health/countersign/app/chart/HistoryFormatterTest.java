@@ -76,6 +76,33 @@ class HistoryFormatterTest {
         assertThat(format(proposals)).containsSubsequence("NOT ACCEPTED", "Patient identity", "added a link");
     }
 
+    @Test
+    void describesARejectedLinkThatAnotherChangeCommitted() {
+        String entries = """
+                [{"type": "Patient", "id": "link", "resource": {"resourceType": "Patient", "link": [%s, %s]}}]
+                """.formatted(link("own"), link("other"));
+        String history = """
+                {"changes": [{"entries": %1$s}], "proposals": [{"state": "rejected", "entries": %1$s}]}
+                """.formatted(entries);
+
+        assertThat(format(history)).containsSubsequence("added a link", "NOT ACCEPTED", "added a link");
+    }
+
+    @Test
+    void removingOneOfSeveralLinksIsNotDescribedAsAnAddedLink() {
+        String history = """
+                {"changes": [
+                 {"entries": [{"type": "Patient", "id": "link", "resource": {"resourceType": "Patient",
+                  "link": [%1$s, %2$s, %3$s]}}]},
+                 {"entries": [{"type": "Patient", "id": "link", "resource": {"resourceType": "Patient",
+                  "link": [%1$s, %2$s]}}]}]}
+                """.formatted(link("own"), link("second"), link("third"));
+
+        assertThat(format(history))
+                .containsOnlyOnce("added a link")
+                .containsSubsequence("added a link", "removed the link");
+    }
+
     private static String link(String patient) {
         return "{\"type\": \"seealso\", \"other\": {\"reference\": \"Patient/%s\"}}".formatted(patient);
     }
