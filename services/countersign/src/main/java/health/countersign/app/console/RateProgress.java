@@ -10,6 +10,9 @@ final class RateProgress implements ProgressReporter {
     private static final long SAMPLE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long WINDOW_NANOS = Duration.ofMinutes(5).toNanos();
 
+    /** The first units include the task's startup time, so an estimate from fewer can be a thousand times too high. */
+    private static final long MIN_UNITS_FOR_ESTIMATE = 1_000;
+
     private final ProgressReporter report;
     private final String unit;
     private final long total;
@@ -70,7 +73,7 @@ final class RateProgress implements ProgressReporter {
         samples.add(new Sample(now, done));
         double rate = (done - first.done()) * 1e9 / Math.max(1, now - first.nanos());
         estimate = "%,.0f %s/s".formatted(rate, unit);
-        if (rate > 0 && done < total) {
+        if (rate > 0 && done >= MIN_UNITS_FOR_ESTIMATE && done < total) {
             estimate += ", about " + format(Duration.ofSeconds((long) Math.ceil((total - done) / rate))) + " left";
         }
         report.remark(estimate + remark);

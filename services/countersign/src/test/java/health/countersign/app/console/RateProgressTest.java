@@ -29,4 +29,20 @@ class RateProgressTest {
                         "entries: 610,000 of 1,000,000 after 400.0 s, 2,000 resources/s, about 3 min 15 s left",
                         "entries: 1,000,000 of 1,000,000 after 700.0 s, 1,300 resources/s");
     }
+
+    @Test
+    void estimatesNoTimeFromTheFirstFewUnits() {
+        ProgressReporter progress = new RateProgress(
+                new LineProgress("entries", 20_000, lines::add, () -> now), "resources", 20_000, () -> now);
+
+        now = TimeUnit.SECONDS.toNanos(5);
+        progress.step();
+        now = TimeUnit.SECONDS.toNanos(10);
+        progress.stepTo(1_000);
+
+        assertThat(lines)
+                .containsExactly(
+                        "entries: 1 of 20,000 after 5.0 s, 0 resources/s",
+                        "entries: 1,000 of 20,000 after 10.0 s, 100 resources/s, about 3 min 10 s left");
+    }
 }
