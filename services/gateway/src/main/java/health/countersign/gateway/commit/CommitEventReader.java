@@ -33,6 +33,9 @@ final class CommitEventReader {
 
     private static final int MAX_LINE_LENGTH = 1_000_000;
 
+    private static final String TOKEN_ADVICE =
+            "; check the setting 'audience', and that the notification service trusts the token's issuer";
+
     private final Vertx vertx;
     private final HttpClient client;
     private final CommitSource source;
@@ -106,7 +109,8 @@ final class CommitEventReader {
             tokens.invalidate(self);
             return RedirectException.isRedirect(response.statusCode())
                     ? Future.failedFuture(new RedirectException(response.statusCode(), response.getHeader("location")))
-                    : Future.failedFuture("the notification service returned HTTP " + response.statusCode());
+                    : Future.failedFuture("the notification service returned HTTP " + response.statusCode()
+                            + (response.statusCode() == 401 ? TOKEN_ADVICE : ""));
         }
         stream = Optional.of(new OpenStream(response));
         return stream.get().awaitEvent();

@@ -42,7 +42,7 @@ public final class CommitFollower {
     private String cursor;
     private Optional<Instant> deadline = Optional.empty();
     private int lookups;
-    private boolean failing;
+    private Optional<String> lastFailure = Optional.empty();
     private boolean stopped;
 
     private enum Outcome {
@@ -72,7 +72,7 @@ public final class CommitFollower {
 
     /** Health check that fails while the follower is unable to read and process committed changes. */
     public Future<Void> available() {
-        return failing || lookups >= UNHEALTHY_LOOKUPS
+        return lastFailure.isPresent() || lookups >= UNHEALTHY_LOOKUPS
                 ? Future.failedFuture("the gateway cannot read or queue committed changes")
                 : Future.succeededFuture();
     }
@@ -86,23 +86,31 @@ public final class CommitFollower {
         if (stopped) {
             return;
         }
-        reader.peek(cursor)
-                .compose(event -> handle(event).compose(outcome -> advance(event, outcome)))
+        Future<Event> peeked = reader.peek(cursor);
+        peeked.compose(event -> handle(event).compose(outcome -> advance(event, outcome)))
                 .onSuccess(pause -> {
-                    failing = false;
+                    lastFailure = Optional.empty();
                     followAfter(pause);
                 })
-                .onFailure(this::retry);
+                .onFailure(failure -> retry(describe(failure, peeked.failed())));
     }
 
-    private void retry(Throwable failure) {
-        if (!failing && !stopped) {
+    /** Omits the message unless the event stream failed, because other messages can quote patient data. */
+    private static String describe(Throwable failure, boolean streamFailed) {
+        return streamFailed && failure.getMessage() != null
+                ? failure.getMessage()
+                : failure.getClass().getSimpleName();
+    }
+
+    /** Logs a failure unless it repeats the previous one, and tries again after a pause. */
+    private void retry(String failure) {
+        if (!lastFailure.equals(Optional.of(failure)) && !stopped) {
             LOG.atWarn()
                     .addKeyValue("follower", name)
-                    .addKeyValue("failure", failure.getClass().getSimpleName())
+                    .addKeyValue("failure", failure)
                     .log("failed to read or queue committed changes; retrying");
         }
-        failing = true;
+        lastFailure = Optional.of(failure);
         deadline = Optional.empty();
         followAfter(Collections.max(List.of(FAILURE_PAUSE, context.service().overloadPause())));
     }

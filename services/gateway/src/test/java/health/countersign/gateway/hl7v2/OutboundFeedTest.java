@@ -2,8 +2,14 @@ package health.countersign.gateway.hl7v2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.gateway.commit.CommitFollower;
 import health.countersign.gateway.hl7v2.feed.VersionedServer;
+import health.countersign.platform.client.TestCertificate;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -12,12 +18,15 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Tests how a feed follows the committed changes, with stubs of the notification and the organization's service. */
 class OutboundFeedTest {
@@ -31,6 +40,11 @@ class OutboundFeedTest {
 
     /** The authors of the changes {@code c1}, {@code c2} and so on. */
     private final List<String> authors = new CopyOnWriteArrayList<>();
+
+    /** The statuses with which the notification service refuses the next requests. */
+    private final Queue<Integer> refusals = new ConcurrentLinkedQueue<>();
+
+    private final Logger followerLogger = (Logger) LoggerFactory.getLogger(CommitFollower.class);
 
     private volatile boolean firstEventDeleted;
     private volatile boolean streamStaysOpen;
@@ -60,6 +74,44 @@ class OutboundFeedTest {
     @AfterEach
     void stop() {
         fixture.vertx.close().await();
+        followerLogger.detachAndStopAllAppenders();
+        followerLogger.setLevel(null);
+    }
+
+    @Test
+    void logsEachNewReasonWhyTheStreamIsUnavailable() {
+        List<ILoggingEvent> log = captureFollowerLog();
+        refusals.addAll(List.of(503, 401, 401));
+        streamStaysOpen = true;
+        authors.add("hospital-b");
+        publish("c1");
+
+        fixture.start(settings);
+        ward.await(1);
+
+        assertThat(log)
+                .extracting(event -> event.getKeyValuePairs().toString())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("HTTP 503").doesNotContain("audience"),
+                        second -> assertThat(second).contains("HTTP 401", "'audience'"));
+    }
+
+    @Test
+    void logsWhyTheCertificateOfTheNotificationServiceWasRejected(@TempDir Path folder) throws Exception {
+        List<ILoggingEvent> log = captureFollowerLog();
+        int port = fixture.vertx
+                .createHttpServer(TestCertificate.create(folder, "localhost").serverOptions())
+                .requestHandler(this::respond)
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+
+        fixture.start(Map.of(
+                "feeds",
+                Map.of("ward", Map.of("host", "127.0.0.1", "port", ward.port, "events", "https://localhost:" + port))));
+
+        GatewayFixture.await().atMost(GatewayFixture.TIMEOUT).until(() -> !log.isEmpty());
+        assertThat(log.get(0).getKeyValuePairs().toString()).contains("certificate was rejected", "network.trust");
     }
 
     @Test
@@ -210,6 +262,15 @@ class OutboundFeedTest {
         assertThat(ward.await(1)).singleElement().asString().contains("ADT^A40", "MRG|c1^");
     }
 
+    private List<ILoggingEvent> captureFollowerLog() {
+        ListAppender<ILoggingEvent> appender = new ListAppender<>();
+        appender.list = new CopyOnWriteArrayList<>();
+        appender.start();
+        followerLogger.setLevel(Level.WARN);
+        followerLogger.addAppender(appender);
+        return appender.list;
+    }
+
     /** Waits for the only entry of the work list, checks its error code, and returns its path. */
     private String awaitHeld(String code) {
         JsonNode entries =
@@ -248,6 +309,10 @@ class OutboundFeedTest {
     private void stream(HttpServerRequest request) {
         String cursor = request.getParam("cursor");
         cursors.add(cursor);
+        if (!refusals.isEmpty()) {
+            request.response().setStatusCode(refusals.remove()).end();
+            return;
+        }
         if (firstEventDeleted && !cursor.matches("\\d+")) {
             request.response()
                     .setStatusCode(410)
