@@ -157,6 +157,13 @@ public final class LocalGatewayRunner implements AutoCloseable {
             // Settings files that predate the insurer's gateway must not send their feeds a third time.
             merged.remove("feeds");
         }
+        for (JsonNode node : merged.path("feeds")) {
+            if (node instanceof ObjectNode feed) {
+                feed.putIfAbsent(
+                        "events", feed.textNode(addresses.notification().toString()));
+                feed.putIfAbsent("audience", feed.textNode(addresses.audiences().notification()));
+            }
+        }
         Map<String, Object> values = YAML.convertValue(merged, new TypeReference<>() {});
         GatewaySettings settings = Settings.read(
                 GatewaySettings.class, files.organization(member.id()), values, TracingSettings.inheritedEnvironment());

@@ -55,9 +55,7 @@ class Hl7v2IT {
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         consortium = ConsortiumFixtures.startLocal(
                 files, FoundingTerms.localExample().withLanes(1));
-        Path feed = Files.writeString(
-                directory.resolve("feed.yaml"),
-                ward.feedSetting(consortium.addresses().notification()));
+        Path feed = Files.writeString(directory.resolve("feed.yaml"), ward.localFeedSetting());
         gateways = new LocalGatewayRunner(files, false, Optional.of(feed));
         gateways.start(List.of(SENDER.value(), OTHER.value()));
     }

@@ -41,6 +41,11 @@ public final class MllpReceiver {
                 .formatted(port, notification);
     }
 
+    /** Returns a feed setting that leaves the notification service's address and audience to {@code up}. */
+    String localFeedSetting() {
+        return "feeds: {ward: {host: 127.0.0.1, port: %d}}".formatted(port);
+    }
+
     /** Returns a live view of the messages, in order of arrival. */
     public List<String> messages() {
         return Collections.unmodifiableList(messages);
