@@ -25,11 +25,12 @@ const difference = ({ field, before, after }) => el('li', {}, `${field}: `, el('
 /** The name of a change that erases. */
 export const erasureOf = ({ erasure, section }) => (erasure.wholeCard ? words.erasureOfCard : words.erasureOf(words.sections[section]));
 
-const what = (each, view) => (each.linkChange ? el('strong', {}, words.linkChanges[each.linkChange]) : [
-  el('strong', {}, view.record.title(each)), ' ',
-  el('span', {}, each.isNew ? words.added : words.changed),
+const what = (each, view) => [
+  ...(each.linkChange
+    ? [el('strong', {}, words.linkChanges[each.linkChange])]
+    : [el('strong', {}, view.record.title(each)), ' ', el('span', {}, each.isNew ? words.added : words.changed)]),
   each.isNew ? null : el('ul', { class: 'differences' }, each.differences.length ? each.differences.map(difference) : el('li', {}, words.nothingVisible)),
-]);
+];
 
 const version = (view) => (each) => [
   each.erasure ? el('strong', {}, erasureOf(each)) : what(each, view),

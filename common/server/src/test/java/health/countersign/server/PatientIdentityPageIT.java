@@ -106,6 +106,20 @@ class PatientIdentityPageIT extends MemberApiTestBase {
     }
 
     @Test
+    void historyShowsTheDifferencesOfAVersionThatEndsALink() {
+        String card = register(patient, "Ilse", "Baumann", "1961-11-04", "female");
+        String other = register(UUID.randomUUID().toString(), "Ilse", "Baumann", "1961-11-04", "female");
+        link(card, other);
+        decide(card, other, "different");
+
+        open(HOSPITAL_A, card);
+
+        Locator history = record.section("History", "Version history");
+        assertThat(history).containsText("Another record was marked as belonging to a different person");
+        assertThat(history.locator(".differences")).containsText("Linked record:");
+    }
+
+    @Test
     void oneConsentOpensAllLinkedCardsAndIsListedOnce() {
         String card = linkedCardsWithAllergyOnTheSecond("Yusuf", "Demirel", "1988-03-21");
 
@@ -167,7 +181,11 @@ class PatientIdentityPageIT extends MemberApiTestBase {
     }
 
     private static void link(String card, String other) {
-        JsonObject decision = JsonObject.of("cards", JsonArray.of(card, other), "decision", "same");
+        decide(card, other, "same");
+    }
+
+    private static void decide(String card, String other, String verdict) {
+        JsonObject decision = JsonObject.of("cards", JsonArray.of(card, other), "decision", verdict);
         JsonArray changes = expect(202, post(HOSPITAL_A, "/v1/possible-duplicates/decisions", decision))
                 .bodyAsJsonObject()
                 .getJsonArray("changes");
