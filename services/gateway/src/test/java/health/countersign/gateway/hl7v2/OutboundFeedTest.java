@@ -115,6 +115,21 @@ class OutboundFeedTest {
     }
 
     @Test
+    void doesNotLogTheContentOfAMalformedResponse() {
+        List<ILoggingEvent> log = captureFollowerLog();
+        streamStaysOpen = true;
+        authors.add("hospital-b");
+        responses.put("/fhir/Provenance/c1", "{'resourceType': 'Provenance', 'text': Kowalczyk}");
+
+        fixture.start(settings);
+
+        GatewayFixture.await().atMost(GatewayFixture.TIMEOUT).until(() -> !log.isEmpty());
+        assertThat(log.get(0).getKeyValuePairs().toString())
+                .containsPattern("failure=\"\\w+Exception\"")
+                .doesNotContain("Kowalczyk");
+    }
+
+    @Test
     void skipsOwnAndHiddenChangesWithoutRetrying() {
         authors.addAll(List.of("hospital-a", "hospital-b", "hospital-b", "hospital-b"));
         publish("c1");
