@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Loads the claims, responses and payments of linked cards so that they can refer to each other. Each gets its FHIR id,
- * and references to care get the global id of their target. An instance serves one request.
+ * and references to care get the global id of their target. The loaded resources share their equal parts, which are
+ * unmodifiable. An instance serves one request.
  */
 public final class BillingEntryLoader {
     private final Epoch epoch;
@@ -37,9 +38,10 @@ public final class BillingEntryLoader {
     private final IdentityHashMap<JsonNode, List<JsonNode>> earlierVersions = new IdentityHashMap<>();
     private final IdentityHashMap<JsonNode, OrganizationId> authors = new IdentityHashMap<>();
     private final IdentityHashMap<JsonNode, Origin> origins = new IdentityHashMap<>();
+    private final JsonInterner interner = new JsonInterner();
 
-    /** The stored entry of a loaded resource, and the earliest version of it that this organization has. */
-    public record Origin(CurrentResourceVersion entry, VersionHistoryReader.LoggedVersion first) {}
+    /** The stored entry of a loaded resource, and the position of the earliest version that this organization has. */
+    public record Origin(CurrentResourceVersion entry, VersionHistoryReader.LedgerPosition firstPosition) {}
 
     /**
      * Creates a loader.
@@ -85,7 +87,7 @@ public final class BillingEntryLoader {
             }
             if (version.isCurrent()) {
                 earlierVersions.put(tree.get(), loaded);
-                origins.put(tree.get(), new Origin(entry, versions.get(0)));
+                origins.put(tree.get(), new Origin(entry, versions.get(0).position()));
                 return Optional.of(tree.get());
             }
             loaded.add(tree.get());
@@ -103,7 +105,7 @@ public final class BillingEntryLoader {
     /** Sorts loaded entries by their first versions on the ledger, so that no update and no late arrival moves one. */
     public List<JsonNode> inLedgerOrder(List<JsonNode> loaded) {
         return loaded.stream()
-                .sorted(Comparator.comparing(tree -> origins.get(tree).first().position()))
+                .sorted(Comparator.comparing(tree -> origins.get(tree).firstPosition()))
                 .toList();
     }
 
@@ -138,6 +140,7 @@ public final class BillingEntryLoader {
                 .put("lastUpdated", Instant.ofEpochMilli(version.changed()).toString());
         renameReferences(entry.card(), tree);
         tree.path("item").forEach(item -> item.path("encounter").forEach(visit -> makeGlobal(entry.card(), visit)));
+        interner.internFields(tree);
         authors.put(tree, version.author());
         return Optional.of(tree);
     }

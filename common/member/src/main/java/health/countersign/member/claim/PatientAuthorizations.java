@@ -103,7 +103,7 @@ public final class PatientAuthorizations {
     }
 
     VersionHistoryReader.LedgerPosition position(JsonNode resource) {
-        return origin(resource).first().position();
+        return origin(resource).firstPosition();
     }
 
     SignedVersion firstVersion(JsonNode resource) {
