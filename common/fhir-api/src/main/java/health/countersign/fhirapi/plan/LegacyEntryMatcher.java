@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  */
 final class LegacyEntryMatcher {
     private final ResourceRepository resources;
-    private final List<CurrentResourceVersion> stored;
+    private final CardId card;
+    private final String type;
     /** The ids of the stored resources, each also without a legacy suffix. */
     private final Set<String> sentIds = new HashSet<>();
 
@@ -37,14 +38,17 @@ final class LegacyEntryMatcher {
 
     LegacyEntryMatcher(ResourceRepository resources, CardId card, String type) {
         this.resources = resources;
-        this.stored = resources.ofCard(card, type);
+        this.card = card;
+        this.type = type;
+        // The list is not retained, because a long record's list takes tens of megabytes for each Bundle in progress.
+        List<CurrentResourceVersion> stored = resources.ofCard(card, type);
         stored.forEach(resource -> sentIds.addAll(SourceResourceIdentity.legacySentIds(resource.id())));
         this.hasRandomIds = stored.stream().anyMatch(resource -> SourceResourceIdentity.isRandom(resource.id()));
     }
 
     /** Reads all stored resources of the type, which most imports never need. */
     private void buildIndexes() {
-        for (CurrentResourceVersion resource : stored) {
+        for (CurrentResourceVersion resource : resources.ofCard(card, type)) {
             JsonNode tree = resources.tree(resource);
             byId.put(resource.id(), resource);
             byContent
