@@ -21,12 +21,13 @@ public final class ProgramProcess {
     private static final String MAIN = "health.countersign.lab.LabMain";
 
     /**
-     * The JVM options of each child process. The C2 JIT compiler is disabled, because it costs more time than it saves
+     * The JVM options of each child process. The heap equals the Helm chart's default for a member service, so that a
+     * record that fits here also fits there. The C2 JIT compiler is disabled, because it costs more time than it saves
      * when many short-lived processes share a few cores. The metaspace threshold is high, because each step of its
      * growth costs a full garbage collection.
      */
     private static final List<String> JVM_OPTIONS = List.of(
-            "-Xmx256m",
+            "-Xmx384m",
             "-XX:MetaspaceSize=256m",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:+UseSerialGC",
