@@ -65,7 +65,7 @@ class LifetimePatientsIT {
 
     @Test
     void demoCommitsEveryEntry() throws Exception {
-        String output = run("demo", "--input", patients.folder().toString(), "--dir", data().toString());
+        String output = run(() -> {}, "demo", "--input", patients.folder().toString(), "--dir", data().toString());
 
         assertThat(output).as(OPTIONS).containsPattern(row("committed", patients.entries()));
         assertThat(output).as(OPTIONS).contains("all checks passed");
@@ -78,7 +78,7 @@ class LifetimePatientsIT {
         try {
             up.awaitOutput("View patient records");
             try (DemoClientSession session = new DemoClientSession(new ConsortiumDirectoryLayout(data()))) {
-                submitTwice(session.clients());
+                submitTwice(up, session.clients());
             }
         } finally {
             // The separate processes stop only if 'up' is not killed.
@@ -86,12 +86,12 @@ class LifetimePatientsIT {
         }
     }
 
-    private void submitTwice(ConsortiumClients clients) throws Exception {
-        assertThat(submit()).as(OPTIONS).containsPattern(row("committed", patients.entries()));
+    private void submitTwice(ChildJvmProcess up, ConsortiumClients clients) throws Exception {
+        assertThat(submit(up)).as(OPTIONS).containsPattern(row("committed", patients.entries()));
         assertStored(clients);
         List<Long> changes = changesPerLane(clients);
 
-        assertThat(submit())
+        assertThat(submit(up))
                 .as(OPTIONS)
                 .containsPattern(row("committed", 0))
                 .containsPattern(row("already there", patients.entries()));
@@ -99,9 +99,18 @@ class LifetimePatientsIT {
     }
 
     /** Submits all patients without the checkpoints of an earlier run, so that the services receive every entry. */
-    private String submit() throws Exception {
+    private String submit(ChildJvmProcess up) throws Exception {
         Path state = Files.createTempDirectory(directory, "state");
-        return run("submit", patients.folder().toString(), "--dir", data().toString(), "--state-dir", state.toString());
+        // The command would wait indefinitely for a service that has exited.
+        Runnable requireServices = () -> assertThat(up.output()).as(OPTIONS).doesNotContain("has exited");
+        return run(
+                requireServices,
+                "submit",
+                patients.folder().toString(),
+                "--dir",
+                data().toString(),
+                "--state-dir",
+                state.toString());
     }
 
     private static void assertStored(ConsortiumClients clients) {
@@ -125,12 +134,20 @@ class LifetimePatientsIT {
         return ledger.lanes().stream().map(LaneReport::changes).toList();
     }
 
-    /** Runs a command in its own JVM, so that a command that hangs can be killed, and returns its output. */
-    private String run(String... arguments) throws InterruptedException {
+    /**
+     * Runs a command in its own JVM, so that a command that hangs can be killed, and returns its output.
+     *
+     * @param check an assertion that is repeated every second while the command runs
+     */
+    private String run(Runnable check, String... arguments) throws InterruptedException {
         // This limit only detects a hang. It allows about five times the expected duration.
         long timeoutSeconds = 180 + patients.entries() / 30;
         try (ChildJvmProcess command = ChildJvmProcess.start(directory, LARGE_HEAP, LabMain.class, arguments)) {
-            boolean ended = command.process().waitFor(timeoutSeconds, TimeUnit.SECONDS);
+            boolean ended = false;
+            for (long second = 0; second < timeoutSeconds && !ended; second++) {
+                check.run();
+                ended = command.process().waitFor(1, TimeUnit.SECONDS);
+            }
             String output = command.output();
             assertThat(ended)
                     .withFailMessage("%s did not end with %s:%n%s", arguments[0], OPTIONS, output)
