@@ -78,13 +78,10 @@ final class ResponseBundleBuilder {
                 conforming(source.bundle().identifiers()).findFirst().orElseGet(() -> uriIdentifier(responseUrl)));
         bundle.put("type", "collection")
                 .put("timestamp", now.truncatedTo(ChronoUnit.MILLIS).toString());
-        entries.forEach((fullUrl, resource) -> {
-            makeReferencesAbsolute(resource, addresses);
-            bundle.withArrayProperty("entry")
-                    .addObject()
-                    .put("fullUrl", fullUrl)
-                    .set("resource", resource);
-        });
+        entries.forEach((fullUrl, resource) -> bundle.withArrayProperty("entry")
+                .addObject()
+                .put("fullUrl", fullUrl)
+                .set("resource", withAbsoluteReferences(resource, addresses)));
         return bundle;
     }
 
@@ -105,7 +102,9 @@ final class ResponseBundleBuilder {
         return fullUrl;
     }
 
-    private void makeReferencesAbsolute(ObjectNode resource, Map<String, String> addresses) {
+    /** Returns a copy, because a resource can contain unmodifiable parts of the loaded request. */
+    private ObjectNode withAbsoluteReferences(ObjectNode original, Map<String, String> addresses) {
+        ObjectNode resource = original.deepCopy();
         FoundReference.in(resource).forEach(found -> {
             ObjectNode holder = (ObjectNode) resource.at(found.pointer());
             String text = holder.path("reference").asText();
@@ -113,6 +112,7 @@ final class ResponseBundleBuilder {
                     found.reference().isLocal() && found.reference().type().isPresent();
             holder.put("reference", addresses.getOrDefault(text, relative ? baseUrl + "/" + text : text));
         });
+        return resource;
     }
 
     private ObjectNode patient(JsonNode known, String storedUrl) {
