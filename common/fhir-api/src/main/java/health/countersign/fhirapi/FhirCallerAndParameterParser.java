@@ -81,6 +81,7 @@ public record FhirCallerAndParameterParser(
                 RequestParameterParser.parameter(context, "card", "a card id", CardId::new),
                 Optional.ofNullable(request.getParam("reason")).orElse(""),
                 isLenient(context),
+                prefers(context, "import=continued"),
                 prefers(context, "return=minimal"),
                 RequestParameterParser.registration(context),
                 originalSender(request),

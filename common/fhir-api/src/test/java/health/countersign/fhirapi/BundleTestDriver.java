@@ -82,6 +82,7 @@ public final class BundleTestDriver implements AutoCloseable {
                 "",
                 false,
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
                 RequestSpan.NONE,
@@ -101,6 +102,7 @@ public final class BundleTestDriver implements AutoCloseable {
                 "",
                 false,
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
                 RequestSpan.NONE,
@@ -109,6 +111,10 @@ public final class BundleTestDriver implements AutoCloseable {
 
     /** Returns a sender for file imports, whose resources are accepted without FHIR validation. */
     public Sender fileSender(String organization, Optional<CardId> card) {
+        return fileSender(organization, card, /* continued= */ false);
+    }
+
+    Sender fileSender(String organization, Optional<CardId> card, boolean continued) {
         return new Sender(
                 sender(organization).caller(),
                 BASE,
@@ -117,6 +123,7 @@ public final class BundleTestDriver implements AutoCloseable {
                 card,
                 "",
                 true,
+                continued,
                 false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),

@@ -256,6 +256,7 @@ class ProviderDirectoryTest {
                 "referral of Ann",
                 false,
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
                 RequestSpan.NONE,

@@ -380,6 +380,7 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                 "",
                 false,
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
                 RequestSpan.NONE,

@@ -173,6 +173,18 @@ class ReusedAddressTest extends NightlyExportFixture {
     }
 
     @Test
+    void laterPartOfAnExportIsNotComparedWithEarlierParts() {
+        importFile(List.of(post(1, CLEO), post(2, potassium(1, "4.0"))));
+        List<ObjectNode> laterPart = List.of(post(1, CLEO), post(3, potassium(1, "4.0")));
+
+        assertThat(driver.send(driver.fileSender(A, Optional.empty(), /* continued= */ true), laterPart))
+                .endsWith(WRITTEN);
+        assertThat(importFile(List.of(post(1, CLEO), post(4, potassium(1, "4.0")))))
+                .as("an export that was generated again")
+                .containsOnly("200");
+    }
+
+    @Test
     void newStatusOfTheSameFactIsAVersion() {
         send(A, List.of(post(1, CLEO), post(9, statement(1, "Warfarin"))));
         send(A, List.of(post(1, CLEO), post(9, statement(1, "Warfarin").replace("active", "stopped"))));

@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,7 +68,7 @@ class LifetimePatientsIT {
     void demoCommitsEveryEntry() throws Exception {
         String output = run(() -> {}, "demo", "--input", patients.folder().toString(), "--dir", data().toString());
 
-        assertAllCommitted(output);
+        assertThat(output).as(OPTIONS).containsPattern(row("committed", patients.entries()));
         assertThat(output).as(OPTIONS).contains("all checks passed");
     }
 
@@ -90,7 +88,7 @@ class LifetimePatientsIT {
     }
 
     private void submitTwice(ChildJvmProcess up, ConsortiumClients clients) throws Exception {
-        assertAllCommitted(submit(up));
+        assertThat(submit(up)).as(OPTIONS).containsPattern(row("committed", patients.entries()));
         assertStored(clients);
         List<Long> changes = changesPerLane(clients);
 
@@ -114,17 +112,6 @@ class LifetimePatientsIT {
                 data().toString(),
                 "--state-dir",
                 state.toString());
-    }
-
-    /**
-     * Checks the summary of a first import. A long record is sent in several parts, and a Medication that is identical
-     * to one of an earlier part apart from its id is reported as already there.
-     */
-    private static void assertAllCommitted(String output) {
-        Matcher row = Pattern.compile("(?m)^ +already there +([\\d,]+)$").matcher(output);
-        long repeated = row.find() ? Long.parseLong(row.group(1).replace(",", "")) : 0;
-        assertThat(repeated).as(OPTIONS).isLessThanOrEqualTo(patients.count("Medication"));
-        assertThat(output).as(OPTIONS).containsPattern(row("committed", patients.entries() - repeated));
     }
 
     private static void assertStored(ConsortiumClients clients) {

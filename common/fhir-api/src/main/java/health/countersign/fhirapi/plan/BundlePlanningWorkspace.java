@@ -215,9 +215,16 @@ final class BundlePlanningWorkspace {
                         .orElse(found));
     }
 
-    /** Returns whether the Bundle is a document or a file that is being imported. */
-    boolean isImport() {
-        return bundle.document().isPresent() || bundle.sender().lenient();
+    /**
+     * Returns whether the Bundle is a document, or the first Bundle of an exported record. Such a Bundle has a
+     * Composition or a Patient, which a delivery of new events lacks.
+     */
+    boolean startsExport() {
+        Sender sender = bundle.sender();
+        return (bundle.document().isPresent() || sender.lenient())
+                && all().stream()
+                        .map(each -> each.entry.type())
+                        .anyMatch(type -> type.equals("Composition") || (type.equals(PATIENT) && !sender.continued()));
     }
 
     /**

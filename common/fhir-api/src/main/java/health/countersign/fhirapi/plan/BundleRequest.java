@@ -54,6 +54,7 @@ public record BundleRequest(
      *     content
      * @param reason the reason to record with every change that the request creates
      * @param lenient whether values that do not conform to FHIR are accepted
+     * @param continued whether the Bundle continues an export, and only repeats its Patients to determine the card
      * @param minimal whether the client asked to omit the written resources from the response
      * @param originalSender the person or system on whose behalf the caller writes, for the audit log
      * @param span the span of the HTTP request
@@ -67,6 +68,7 @@ public record BundleRequest(
             Optional<CardId> card,
             String reason,
             boolean lenient,
+            boolean continued,
             boolean minimal,
             ErasedDataCheckMode registration,
             Optional<String> originalSender,

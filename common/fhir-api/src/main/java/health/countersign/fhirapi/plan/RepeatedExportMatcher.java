@@ -32,9 +32,6 @@ import java.util.stream.Collectors;
  * one entry at most, so two identical entries of one export stay two.
  */
 final class RepeatedExportMatcher {
-    /** A Bundle that has one of these types is an export of a record, and not a delivery of new events. */
-    private static final Set<String> EXPORT_MARKERS = Set.of("Patient", "Composition");
-
     /** Two identical resources of these types can be two real events, and their number matters. */
     private static final Set<String> COUNTED_TYPES = Set.of(
             "MedicationAdministration",
@@ -78,7 +75,7 @@ final class RepeatedExportMatcher {
 
     /** Matches the entries that have been assigned to a card as new resources. */
     void matchAll(EntryCardAssigner cards) {
-        if (!plans.isImport() || plans.all().stream().noneMatch(each -> EXPORT_MARKERS.contains(each.entry.type()))) {
+        if (!plans.startsExport()) {
             return;
         }
         List<EntryPlanState> located = plans.all().stream()

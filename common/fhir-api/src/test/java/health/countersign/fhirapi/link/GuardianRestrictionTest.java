@@ -236,6 +236,7 @@ class GuardianRestrictionTest extends LinkedCardsFixture {
                 "",
                 false,
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
                 RequestSpan.NONE,

@@ -108,6 +108,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 "",
                 false,
                 false,
+                false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
                 RequestSpan.NONE,

@@ -33,8 +33,8 @@ public final class BundleClient {
     private static final int WAIT_SECONDS = 20;
     private static final String PROPOSALS = "/v1/proposals/";
 
-    private static final Map<String, String> PREFERENCES = Map.of(
-            "prefer", "wait=%d, handling=lenient, return=minimal, clinical-warnings=none".formatted(WAIT_SECONDS));
+    private static final String PREFERENCES =
+            "wait=%d, handling=lenient, return=minimal, clinical-warnings=none".formatted(WAIT_SECONDS);
 
     /**
      * The total size of the Bundles that one organization works on at once. More would only make each Bundle miss its
@@ -138,6 +138,18 @@ public final class BundleClient {
      * @param card the card for the Bundle; if empty, the settings or the server choose the card
      */
     Future<Response> send(OrganizationId author, Buffer bundle, Optional<CardId> card) {
+        return send(author, bundle, card, PREFERENCES);
+    }
+
+    /**
+     * Sends a Bundle whose Patients were already sent in this import. The service then does not mistake its entries for
+     * repetitions of identical entries in the earlier Bundles.
+     */
+    Future<Response> sendContinuation(OrganizationId author, Buffer bundle, Optional<CardId> card) {
+        return send(author, bundle, card, PREFERENCES + ", import=continued");
+    }
+
+    private Future<Response> send(OrganizationId author, Buffer bundle, Optional<CardId> card, String preferences) {
         String separator = settings.query().isEmpty() ? "?" : "&";
         String path = "/fhir" + settings.query()
                 + card.map(id -> separator + "card=" + id.value()).orElse("");
@@ -145,7 +157,7 @@ public final class BundleClient {
         Wait wait = stalls.waitFor("%s to commit a Bundle of %,d kB".formatted(author, bundle.length() / 1_000 + 1));
         wait.explain("not sent yet, because earlier Bundles are in progress");
         Supplier<Future<Response>> task =
-                retry.task(() -> post(author, path, bundle, wait), BundleClient::countPending);
+                retry.task(() -> post(author, path, bundle, preferences, wait), BundleClient::countPending);
         return limiters.computeIfAbsent(author, id -> new ConcurrencyLimiter(MAX_BYTES_IN_FLIGHT))
                 .run(bundle.length(), Cancellation.NEVER, () -> {
                     wait.explain("no response yet");
@@ -155,8 +167,8 @@ public final class BundleClient {
                 .onSuccess(response -> latencies.accept(System.nanoTime() - start));
     }
 
-    private Future<Response> post(OrganizationId author, String path, Buffer bundle, Wait wait) {
-        return explainFailure(wait, services.apply(author).post(path, bundle, PREFERENCES))
+    private Future<Response> post(OrganizationId author, String path, Buffer bundle, String preferences, Wait wait) {
+        return explainFailure(wait, services.apply(author).post(path, bundle, Map.of("prefer", preferences)))
                 .onSuccess(response -> explainPending(author, pendingEntries(response), wait));
     }
 

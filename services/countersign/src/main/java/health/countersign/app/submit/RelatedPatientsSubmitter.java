@@ -45,6 +45,8 @@ final class RelatedPatientsSubmitter {
     private final Set<String> awaited = new HashSet<>();
     /** The resources that an earlier part has stored. This part only refers to them, and does not send them again. */
     private final Map<SourceResourceHistory, EntryOutcome> storedEarlier = new LinkedHashMap<>();
+    /** The Patients that an earlier part has stored. This part sends them again. */
+    private final Set<SourceResourceHistory> repeatedPatients;
 
     private final boolean hasPatientData;
     private final ConfidentialTargets confidential;
@@ -69,6 +71,9 @@ final class RelatedPatientsSubmitter {
         Map<SourceResourceHistory, Iterator<SourceEntry>> versions = new LinkedHashMap<>();
         Function<SourceResourceHistory, Optional<EntryOutcome>> stored = item ->
                 earlier.apply(item.latest()).filter(outcome -> outcome.state().isOnCard());
+        this.repeatedPatients = items.stream()
+                .filter(item -> item.latest().isPatient() && stored.apply(item).isPresent())
+                .collect(Collectors.toSet());
         items.forEach(item -> stored.apply(item)
                 .filter(outcome -> !outcome.name().isEmpty() && isLocatedByOutcome(item))
                 // A resource whose target was not stored must be sent again, with the resolved reference.
@@ -157,13 +162,23 @@ final class RelatedPatientsSubmitter {
     private Future<Void> send(BatchBundle bundle, Optional<CardId> card) {
         OrganizationId author = bundle.entries().get(0).author();
         return awaitOthersChanges(author)
-                .compose(v -> client.send(author, bundle.json(locations), card))
+                .compose(v -> isContinuation(bundle)
+                        ? client.sendContinuation(author, bundle.json(locations), card)
+                        : client.send(author, bundle.json(locations), card))
                 .compose(response -> handleResponse(bundle, response), unreachable -> {
                     bundle.entries()
                             .forEach(each ->
                                     recordResult(each, State.UNDECIDED, String.valueOf(unreachable.getMessage())));
                     return Future.succeededFuture();
                 });
+    }
+
+    private boolean isContinuation(BatchBundle bundle) {
+        List<SourceResourceHistory> patients = bundle.entries().stream()
+                .filter(each -> each.entry().isPatient())
+                .map(ResourceWithAuthor::item)
+                .toList();
+        return !patients.isEmpty() && repeatedPatients.containsAll(patients);
     }
 
     /**

@@ -26,6 +26,7 @@ final class FakeFhirServer implements AutoCloseable {
     private final Set<String> stored = new HashSet<>();
     private final List<String> received = new ArrayList<>();
     private final Map<String, String> cardsByChange = new HashMap<>();
+    private final List<String> preferencesWithPatient = new ArrayList<>();
     private int held;
     private int acceptedBundles = Integer.MAX_VALUE;
     private int failureStatus;
@@ -77,6 +78,11 @@ final class FakeFhirServer implements AutoCloseable {
         return List.copyOf(received);
     }
 
+    /** Returns the {@code Prefer} header of each accepted Bundle that had a Patient. */
+    synchronized List<String> preferencesWithPatient() {
+        return List.copyOf(preferencesWithPatient);
+    }
+
     private synchronized void serve(HttpServerRequest request, Buffer body) {
         if (request.path().startsWith(PROPOSALS)) {
             String card = cardsByChange.get(request.path().substring(PROPOSALS.length()));
@@ -88,6 +94,9 @@ final class FakeFhirServer implements AutoCloseable {
             request.response().setStatusCode(204).end();
         } else if (acceptedBundles > 0) {
             acceptedBundles--;
+            if (body.toString().contains("\"Patient\"")) {
+                preferencesWithPatient.add(request.getHeader("prefer"));
+            }
             request.response().end(commit(body.toJsonObject()).encode());
         } else if (failureStatus == 0) {
             held++;

@@ -90,6 +90,9 @@ class LargeImportTest {
                 .filteredOn(name -> name.startsWith("Observation"))
                 .hasSize(observations + 1);
         assertThat(Files.readAllLines(folder.resolve("out"))).contains("  committed        20,502");
+        assertThat(server.preferencesWithPatient())
+                .extracting(header -> header.contains("import=continued"))
+                .containsExactly(false, true);
     }
 
     private Process start() throws IOException {
