@@ -80,13 +80,19 @@ public record FhirCallerAndParameterParser(
                 deadline,
                 RequestParameterParser.parameter(context, "card", "a card id", CardId::new),
                 Optional.ofNullable(request.getParam("reason")).orElse(""),
-                isLenient(context),
-                prefers(context, "import=continued"),
+                handling(context),
                 prefers(context, "return=minimal"),
                 RequestParameterParser.registration(context),
                 originalSender(request),
                 RequestSpan.of(context),
                 Cancellation.of(context));
+    }
+
+    private static Sender.Handling handling(RoutingContext context) {
+        if (!isLenient(context)) {
+            return Sender.Handling.STRICT;
+        }
+        return prefers(context, "import=continued") ? Sender.Handling.CONTINUED_IMPORT : Sender.Handling.IMPORT;
     }
 
     private static Optional<String> originalSender(HttpServerRequest request) {

@@ -80,8 +80,7 @@ public final class BundleTestDriver implements AutoCloseable {
                 0,
                 Optional.empty(),
                 "",
-                false,
-                false,
+                Sender.Handling.STRICT,
                 false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
@@ -100,8 +99,7 @@ public final class BundleTestDriver implements AutoCloseable {
                 0,
                 Optional.empty(),
                 "",
-                false,
-                false,
+                Sender.Handling.STRICT,
                 false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),
@@ -111,10 +109,10 @@ public final class BundleTestDriver implements AutoCloseable {
 
     /** Returns a sender for file imports, whose resources are accepted without FHIR validation. */
     public Sender fileSender(String organization, Optional<CardId> card) {
-        return fileSender(organization, card, /* continued= */ false);
+        return fileSender(organization, card, Sender.Handling.IMPORT);
     }
 
-    Sender fileSender(String organization, Optional<CardId> card, boolean continued) {
+    Sender fileSender(String organization, Optional<CardId> card, Sender.Handling handling) {
         return new Sender(
                 sender(organization).caller(),
                 BASE,
@@ -122,8 +120,7 @@ public final class BundleTestDriver implements AutoCloseable {
                 0,
                 card,
                 "",
-                true,
-                continued,
+                handling,
                 false,
                 ErasedDataCheckMode.EXISTING,
                 Optional.empty(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.fhirapi.plan.BundleRequest.Sender.Handling;
 import health.countersign.fhirapi.response.ReferencedResourceLookup;
 import health.countersign.rules.resource.ResourceVersionPolicy;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
@@ -177,7 +178,7 @@ class ReusedAddressTest extends NightlyExportFixture {
         importFile(List.of(post(1, CLEO), post(2, potassium(1, "4.0"))));
         List<ObjectNode> laterPart = List.of(post(1, CLEO), post(3, potassium(1, "4.0")));
 
-        assertThat(driver.send(driver.fileSender(A, Optional.empty(), /* continued= */ true), laterPart))
+        assertThat(driver.send(driver.fileSender(A, Optional.empty(), Handling.CONTINUED_IMPORT), laterPart))
                 .endsWith(WRITTEN);
         assertThat(importFile(List.of(post(1, CLEO), post(4, potassium(1, "4.0")))))
                 .as("an export that was generated again")

@@ -224,7 +224,8 @@ final class BundlePlanningWorkspace {
         return (bundle.document().isPresent() || sender.lenient())
                 && all().stream()
                         .map(each -> each.entry.type())
-                        .anyMatch(type -> type.equals("Composition") || (type.equals(PATIENT) && !sender.continued()));
+                        .anyMatch(type -> type.equals("Composition")
+                                || (type.equals(PATIENT) && sender.handling() != Sender.Handling.CONTINUED_IMPORT));
     }
 
     /**

@@ -53,8 +53,6 @@ public record BundleRequest(
      * @param card the card that the whole request is about; empty if each resource's card is determined from its
      *     content
      * @param reason the reason to record with every change that the request creates
-     * @param lenient whether values that do not conform to FHIR are accepted
-     * @param continued whether the Bundle continues an export, and only repeats its Patients to determine the card
      * @param minimal whether the client asked to omit the written resources from the response
      * @param originalSender the person or system on whose behalf the caller writes, for the audit log
      * @param span the span of the HTTP request
@@ -67,20 +65,32 @@ public record BundleRequest(
             long deadline,
             Optional<CardId> card,
             String reason,
-            boolean lenient,
-            boolean continued,
+            Handling handling,
             boolean minimal,
             ErasedDataCheckMode registration,
             Optional<String> originalSender,
             RequestSpan span,
             Cancellation cancellation) {
+        /** Whether a request is an ordinary write or belongs to a file import. */
+        public enum Handling {
+            STRICT,
+            IMPORT,
+            /** A later Bundle of an export, which repeats the export's Patients only to determine the card. */
+            CONTINUED_IMPORT
+        }
+
+        /** Returns whether values that do not conform to FHIR are accepted. */
+        public boolean lenient() {
+            return handling != Handling.STRICT;
+        }
+
         /**
          * Returns the builder for the entries of the response Bundle. For a file import, the {@code location} URL of
          * each entry uses a resource id that is valid on every member's server. The importing client can then refer to
          * the resource in requests to other organizations.
          */
         public BundleResponseEntryBuilder responses() {
-            return new BundleResponseEntryBuilder(baseUrl, lenient);
+            return new BundleResponseEntryBuilder(baseUrl, lenient());
         }
     }
 
