@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests exports that use one UUID for different resources, and exports that give one resource new UUIDs. */
 @Tag("campaign")
@@ -258,6 +259,33 @@ class ReusedAddressTest extends NightlyExportFixture {
         assertThat(importFile(List.of(post(1, CLEO), post(4, open)))).containsOnly("200");
         assertThat(stored(A, DRUG, "/meta/security/0/code"))
                 .containsExactly("MedicationStatement Sertraline R v2", "Patient v1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'MedicationStatement','status':'active','medicationCodeableConcept':{'text':'Sertraline'}",
+                "'Condition','code':{'text':'Depression'}",
+                "'Observation','status':'final','code':{'text':'Potassium'},'valueQuantity':{'value':4.0}",
+                "'Procedure','status':'completed','code':{'text':'Psychotherapy'}",
+                "'Encounter','status':'finished','class':{'code':'AMB'},'period':{'start':'2026-03-01T08:00:00Z'}",
+                "'CarePlan','status':'active','intent':'plan','title':'Counseling'",
+                "'DocumentReference','status':'current','content':[{'attachment':{'data':'Tm90ZQ=='}}]"
+            })
+    void copyInALaterPartOfARepeatedExportInheritsTheRestriction(String elements) {
+        driver.consortium().amend(members -> members);
+        String open = "{'resourceType':%s,'subject':{'reference':'%s'}}".formatted(elements, uuid(1));
+        importFile(List.of(post(1, CLEO), post(2, open)));
+        String restricted = open.replace("'subject'", "'meta':{'security':[{'code':'R'}]},'subject'");
+        importFile(List.of(post(1, CLEO), post(3, restricted)));
+
+        driver.send(
+                driver.fileSender(A, Optional.empty(), Handling.CONTINUED_IMPORT),
+                List.of(post(1, CLEO), post(4, open)));
+
+        String type = elements.split("'")[1];
+        assertThat(stored(A, "/meta/security/0/code"))
+                .containsExactlyInAnyOrder("Patient v1", type + " R v2", type + " R v1");
     }
 
     @Test

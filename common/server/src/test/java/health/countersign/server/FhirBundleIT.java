@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Tests FHIR batch and transaction Bundles over HTTP. */
@@ -234,6 +235,25 @@ class FhirBundleIT extends MemberApiTestBase {
         assertThat(wrong.bodyAsString()).contains("Bundle.entry[1].resource");
         assertThat(statuses(whole)).containsExactly("201 Created", "201 Created");
         assertThat(versions(whole)).hasSize(1);
+    }
+
+    @Test
+    void importIsComparedWithStoredResourcesUnlessItIsContinued() throws Exception {
+        String patient = urn();
+        JsonObject person = person("Continued")
+                .put("identifier", JsonArray.of(json("{system: 'urn:mrn', value: ?}", patient.substring(9))));
+        Supplier<JsonObject> export = () -> bundle("batch", post(patient, person), post(urn(), condition(patient)));
+        assertThat(importBundle(export.get(), "handling=lenient")).containsOnly("201 Created");
+
+        assertThat(importBundle(export.get(), "handling=lenient")).containsOnly("200 OK");
+        assertThat(importBundle(export.get(), "handling=lenient, import=continued"))
+                .containsExactly("200 OK", "201 Created");
+    }
+
+    private static List<String> importBundle(JsonObject bundle, String preferences) {
+        return statuses(await(request(A, HttpMethod.POST, "/fhir")
+                .putHeader("prefer", "wait=20, " + preferences)
+                .sendJsonObject(bundle)));
     }
 
     private static List<String> versions(HttpResponse<Buffer> response) {
