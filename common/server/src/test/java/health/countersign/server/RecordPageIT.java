@@ -396,7 +396,7 @@ class RecordPageIT extends MemberApiTestBase {
         assertThat(page.locator(".code canvas")).isVisible();
         String address = "http://127.0.0.1:%d/record/?card=%s".formatted(consortium.port("hospital-a"), card);
         assertThat(page.locator(".code")).containsText(address);
-        assertThat(QrCodeDecoder.decode(page.locator(".code canvas"))).isEqualTo(address);
+        assertThat(QrCodeDecoder.decode(page.locator(".code canvas"))).containsExactly(address);
         assertThat(page.locator(".allergies")).isVisible();
         assertThat(page.getByText("Emergency")).isHidden();
     }
