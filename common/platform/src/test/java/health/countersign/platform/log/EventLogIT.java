@@ -185,21 +185,26 @@ class EventLogIT {
         earlier.put("linger.ms", 10_000);
         List<java.util.concurrent.Future<RecordMetadata>> sent = new ArrayList<>();
         try (var producer = new KafkaProducer<>(earlier, new StringSerializer(), new ByteArraySerializer())) {
-            for (int number = 0; number < 12_000; number++) {
-                byte[] value = (number + "x".repeat(8_000)).getBytes(UTF_8);
+            // The batches grow only as earlier ones are sent, so a slow broker delays the first split.
+            while (sent.size() < 12_000 || (batchSplits(producer) == 0 && sent.size() < 36_000)) {
+                byte[] value = (sent.size() + "x".repeat(8_000)).getBytes(UTF_8);
                 sent.add(producer.send(new ProducerRecord<>(Topic.DEAD_LETTERS.wire(), 0, "k", value)));
             }
             producer.flush();
-            assertThat(producer.metrics().entrySet())
-                    .filteredOn(metric -> metric.getKey().name().equals("batch-split-total"))
-                    .singleElement()
-                    .satisfies(metric ->
-                            assertThat((double) metric.getValue().metricValue()).isPositive());
+            assertThat(batchSplits(producer)).isPositive();
         }
 
         assertThat(sent)
                 .extracting(future -> future.get().offset())
-                .containsExactlyElementsOf(LongStream.range(0, 12_000).boxed().toList());
+                .containsExactlyElementsOf(
+                        LongStream.range(0, sent.size()).boxed().toList());
+    }
+
+    private static double batchSplits(KafkaProducer<?, ?> producer) {
+        return producer.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("batch-split-total"))
+                .mapToDouble(metric -> (double) metric.metricValue())
+                .sum();
     }
 
     private static String wrongPartitions() {
