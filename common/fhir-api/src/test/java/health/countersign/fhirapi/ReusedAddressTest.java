@@ -283,7 +283,7 @@ class ReusedAddressTest extends NightlyExportFixture {
                 driver.fileSender(A, Optional.empty(), Handling.CONTINUED_IMPORT),
                 List.of(post(1, CLEO), post(4, open)));
 
-        String type = elements.split("'")[1];
+        String type = elements.substring(1, elements.indexOf("',"));
         assertThat(stored(A, "/meta/security/0/code"))
                 .containsExactlyInAnyOrder("Patient v1", type + " R v2", type + " R v1");
     }
