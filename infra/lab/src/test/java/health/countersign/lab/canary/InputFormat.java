@@ -143,15 +143,14 @@ enum InputFormat {
         List<JsonObject> entries = Stream.of(composition, subject, condition)
                 .map(InputFormat::bundleEntry)
                 .toList();
-        String response = fact.patient()
-                .author()
-                .require(
-                        "POST",
-                        "/fhir",
-                        json(
-                                "{resourceType: 'Bundle', type: 'document', timestamp: ?, entry: ?}",
-                                fact.day() + "T10:00:00Z",
-                                entries));
+        JsonObject document = json(
+                "{resourceType: 'Bundle', type: 'document', timestamp: ?, entry: ?}",
+                fact.day() + "T10:00:00Z",
+                entries);
+        // While a change is pending, the original is not stored, and the client has to send the document again.
+        String response = until(
+                () -> fact.patient().author().require("POST", "/fhir", document),
+                text -> !text.contains("202 Accepted") && !text.contains("still pending"));
         assertThat(response).doesNotContainPattern("\"status\":\"[45]").doesNotContain("original-not-stored");
     }
 
