@@ -69,11 +69,17 @@ record DocumentOriginalWriter(StoreExecutor store, Function<BundleRequest, Futur
                 .findFirst();
     }
 
+    /** Returns why the original is not stored. A pending entry has no error, but can have warnings about its label. */
     private static Optional<String> failure(JsonNode entry) {
-        return storedName(entry).isPresent()
-                ? Optional.empty()
-                : Optional.of(entry.at("/response/outcome/issue/0/diagnostics")
-                        .asText("Its change is still pending. To keep waiting, send the document again."));
+        if (storedName(entry).isPresent()) {
+            return Optional.empty();
+        }
+        return entry.at("/response/outcome/issue")
+                .valueStream()
+                .filter(issue -> issue.path("severity").asText().equals("error"))
+                .map(issue -> issue.path("diagnostics").asText())
+                .findFirst()
+                .or(() -> Optional.of("Its change is still pending. To keep waiting, send the document again."));
     }
 
     private static void warn(ObjectNode entry, String code, String text) {

@@ -4,13 +4,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhirapi.plan.BundleRequest;
+import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
+import health.countersign.member.label.LabelNotice;
+import health.countersign.member.repeat.LabelInheritance;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.entry.ResourceRepository;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +113,58 @@ class DocumentBundleTest {
                         .get(0)
                         .rejection())
                 .isPresent();
+    }
+
+    @Test
+    void pendingOriginalIsReportedAsPendingEvenIfItHasALabelWarning() {
+        ObjectNode pending = BundleResponseEntryBuilder.withNotices(
+                entryResponse("202 Accepted", "/v1/proposals/ab"),
+                List.of(new LabelNotice(
+                        LabelInheritance.ORIGINAL_CODE, "The original got the label R.", List.of(), List.of())));
+
+        assertThat(warningsAfterWritingOriginal(pending))
+                .containsExactly(
+                        "The original got the label R.",
+                        "The original document is not stored. Its change is still pending. To keep waiting, send the"
+                                + " document again.");
+    }
+
+    @Test
+    void refusedOriginalIsReportedWithItsError() {
+        ObjectNode refused = BundleResponseEntryBuilder.refused(
+                Problem.of(403, "forbidden", "Forbidden", "The token cannot write a DocumentReference."));
+
+        assertThat(warningsAfterWritingOriginal(refused))
+                .containsExactly("The original document is not stored. The token cannot write a DocumentReference.");
+    }
+
+    /** Returns the warnings for a document whose resources are stored, and whose original gets the given response. */
+    private List<String> warningsAfterWritingOriginal(ObjectNode original) {
+        BundleRequest document = read(DOCUMENT);
+        Map<Integer, ObjectNode> stored = new HashMap<>();
+        for (BundleRequest.Entry entry : document.entries()) {
+            stored.put(stored.size(), entryResponse("201 Created", entry.type() + "/a/_history/1"));
+        }
+        Vertx vertx = Vertx.vertx();
+        try {
+            StoreExecutor store = new StoreExecutor(
+                    vertx,
+                    "hospital-a",
+                    driver.consortium().member("hospital-a").database());
+            return new DocumentOriginalWriter(store, request -> Future.succeededFuture(original))
+                    .write(document, stored)
+                    .await()
+                    .get(0)
+                    .findValuesAsText("diagnostics");
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    private static ObjectNode entryResponse(String status, String location) {
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        entry.putObject("response").put("status", status).put("location", location);
+        return entry;
     }
 
     /** Imports a document, and returns the names of its stored resources. */
