@@ -84,6 +84,7 @@ final class FaultRun {
             }
             subscribers.forEach(RecordingEventSubscriber::close);
             privacyWorkload.awaitReceipts();
+            privacyWorkload.awaitKeyRecovery();
             collector.collectViews(replicas, privacyWorkload.markers());
             writeEvidence(collector, replicas, submissions, subscribers);
             List<Violation> violations = checkInvariants(evidence);

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,6 +35,8 @@ import java.util.stream.Stream;
  */
 public final class PrivacyWorkload implements AutoCloseable {
     private static final Duration RECEIPTS_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
+    private static final Set<String> MISSING_CONTENT = Set.of("waiting", "unavailable");
 
     private final RetryingClient reader;
     private final RetryingClient author;
@@ -240,6 +243,30 @@ public final class PrivacyWorkload implements AutoCloseable {
                 .map(report ->
                         report.getJsonObject("erasure").getJsonArray("receipts").size())
                 .orElse(0);
+    }
+
+    /**
+     * Waits until the authors can read their own changes again. A service that has rebuilt its read model knows the
+     * outcomes first, and requests any keys and contents that Kafka has lost a few seconds later. On timeout, this
+     * method just returns, and the invariant checks report the missing content.
+     */
+    public void awaitKeyRecovery() {
+        List<String> cards =
+                markers.stream().map(ReadAccessCanary::card).distinct().toList();
+        author.within(
+                RECOVERY_TIMEOUT,
+                () -> Optional.of(cards)
+                        .filter(all -> all.stream()
+                                .allMatch(card -> hasOwnContent(author, card) && hasOwnContent(party, card))));
+    }
+
+    private static boolean hasOwnContent(RetryingClient client, String card) {
+        return client.allReplicasMatch(
+                "/v1/cards/%s/history".formatted(card),
+                history -> objects(history.getJsonArray("changes"))
+                        .filter(change -> change.getString("author")
+                                .equals(client.organization().value()))
+                        .noneMatch(change -> MISSING_CONTENT.contains(change.getString("content"))));
     }
 
     public List<ReadAccessCanary> markers() {

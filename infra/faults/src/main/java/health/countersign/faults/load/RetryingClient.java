@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -24,16 +25,25 @@ record RetryingClient(Vertx vertx, ReplicaFailoverClient replicas, OrganizationI
     /** Sends the request to each replica in turn, and returns the first successful response. */
     Optional<Response> trySend(Function<RestClient, Future<Response>> request) {
         for (RestClient replica : replicas.of(organization)) {
-            Optional<Response> reply = request.apply(replica)
-                    .map(Optional::of)
-                    .otherwise(Optional.empty())
-                    .await()
-                    .filter(Response::isSuccess);
+            Optional<Response> reply = successful(request.apply(replica));
             if (reply.isPresent()) {
                 return reply;
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns whether every replica responds with a body that meets the condition. */
+    boolean allReplicasMatch(String path, Predicate<JsonObject> condition) {
+        return replicas.of(organization).stream()
+                .allMatch(replica -> successful(replica.get(path))
+                        .map(Response::json)
+                        .filter(condition)
+                        .isPresent());
+    }
+
+    private static Optional<Response> successful(Future<Response> response) {
+        return response.map(Optional::of).otherwise(Optional.empty()).await().filter(Response::isSuccess);
     }
 
     Optional<JsonObject> get(String path) {
