@@ -247,8 +247,8 @@ public final class PrivacyWorkload implements AutoCloseable {
 
     /**
      * Waits until the authors can read their own changes again. A service that has rebuilt its read model knows the
-     * outcomes first, and requests any keys and contents that Kafka has lost a few seconds later. On timeout, this
-     * method just returns, and the invariant checks report the missing content.
+     * outcomes first, and requests missing keys and contents a few seconds later. On timeout, this method just returns.
+     * Invariant I4 then reports an unreadable marker, but not an unreadable change that has no marker.
      */
     public void awaitKeyRecovery() {
         List<String> cards =
