@@ -5,7 +5,7 @@
 
   <groupId>health.countersign</groupId>
   <artifactId>countersign-parent</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Countersign: parent</name>
   <description>

@@ -8,8 +8,9 @@
 #
 # Folders and keys are made in ./consortium beside this file, or where COUNTERSIGN_CONSORTIUM says; the rest is in
 # volumes. Services are at 127.0.0.1:8081 to 8085, notification and dashboard at 127.0.0.1:8181. It takes 4 GiB of memory.
-# With --profile gateways, hospital-a and the billing office take HL7 v2 at 127.0.0.1:2575 and 2576.
-# Inside the network nobody has to authenticate to Kafka or the ledger: for trying out only.
+# With --profile gateways, hospital-a and the billing office take HL7 v2 at 127.0.0.1:2575 and 2576. Set
+# SENDER_TIME_ZONE to the time zone of your messages, such as America/Chicago.
+# For trials only: inside the network, nothing uses TLS, and Kafka and the ledger require no authentication.
 
 x-broker: &broker
   image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
@@ -78,6 +79,14 @@ x-ports: &ports
   COUNTERSIGN_HTTP_HOST: 0.0.0.0
   COUNTERSIGN_HTTP_PORT: 8080
 
+# A container's clock is in UTC, so the senders' zone must come from outside. Without it, a gateway does not start.
+x-gateway-environment: &gateway-environment
+  <<: *ports
+  COUNTERSIGN_MLLP_HL7V2_HOST: 0.0.0.0
+  COUNTERSIGN_MLLP_HL7V2_TIME_ZONE: ${SENDER_TIME_ZONE:-unset}
+  COUNTERSIGN_CDA_TIME_ZONE: ${SENDER_TIME_ZONE:-unset}
+  COUNTERSIGN_X12_ZONE: ${SENDER_TIME_ZONE:-unset}
+
 services:
   # Once: keys, consortium document, settings and PostgreSQL's roles, then each folder to the user that will read it.
   found:
@@ -87,11 +96,11 @@ services:
     command:
       - |
         countersign consortium init /consortium \
-          --kafka kafka-1:9092,kafka-2:9092,kafka-3:9092 \
+          --kafka kafka-1:9092,kafka-2:9092,kafka-3:9092 --kafka-plaintext \
           --ledger http://ledger-0:9984,http://ledger-1:9984,http://ledger-2:9984,http://ledger-3:9984 \
           --ledger-stream ws://ledger-0:9985,ws://ledger-1:9985,ws://ledger-2:9985,ws://ledger-3:9985 \
           --services 'http://{organization}:8080' \
-          --postgres jdbc:postgresql://postgres:5432
+          --postgres 'jdbc:postgresql://postgres:5432?sslmode=disable'
         for each in hospital-a billing-office; do
           countersign consortium add-gateway "$$each" --dir /consortium --service "http://$$each:8080"
         done
@@ -264,8 +273,7 @@ services:
     profiles: [gateways]
     image: countersign/gateway:${COUNTERSIGN_TAG:-dev}
     environment:
-      <<: *ports
-      COUNTERSIGN_MLLP_HL7V2_HOST: 0.0.0.0
+      <<: *gateway-environment
       COUNTERSIGN_SETTINGS: /var/lib/countersign/gateway.yaml
     ports: ["127.0.0.1:2575:2575", "127.0.0.1:8575:8080"]
     volumes: ["${COUNTERSIGN_CONSORTIUM:-./consortium}/organizations/hospital-a:/var/lib/countersign"]
@@ -274,8 +282,7 @@ services:
     profiles: [gateways]
     image: countersign/gateway:${COUNTERSIGN_TAG:-dev}
     environment:
-      <<: *ports
-      COUNTERSIGN_MLLP_HL7V2_HOST: 0.0.0.0
+      <<: *gateway-environment
       COUNTERSIGN_SETTINGS: /var/lib/countersign/gateway.yaml
     ports: ["127.0.0.1:2576:2575", "127.0.0.1:8576:8080"]
     volumes: ["${COUNTERSIGN_CONSORTIUM:-./consortium}/organizations/billing-office:/var/lib/countersign"]

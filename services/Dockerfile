@@ -45,7 +45,7 @@ STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=5s --timeout=10s --start-period=120s --retries=6 CMD ["ready"]
 ENTRYPOINT ["countersign"]
 
-ARG VERSION=0.5.0-SNAPSHOT
+ARG VERSION=0.6.0-SNAPSHOT
 ARG REVISION=unknown
 ARG SERVICE
 LABEL org.opencontainers.image.title="countersign/$SERVICE" \

@@ -36,7 +36,7 @@ jobs:
       SHARD: ${{ matrix.shard }}
       FAIL_ON_RETRY: "true"
     steps:
-      # The upgrade tests build earlier releases from the history.
+      # The upgrade tests build the previous release from the history.
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0

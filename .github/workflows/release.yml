@@ -24,20 +24,15 @@ jobs:
       - uses: ./.github/actions/setup
       - run: echo "VERSION=${GITHUB_REF_NAME#v}" >>"$GITHUB_ENV"
       - run: .ci/release "$VERSION"
-      - name: Build the ledger image, in the same way as for the tests
+      - name: Build the images, with the same script and base images as the tests
         run: |
           sudo apt-get update -q
           sudo apt-get install -q -y debootstrap debian-archive-keyring
           sudo infra/images/build base
-          infra/images/build bigchaindb
-          docker tag countersign/bigchaindb:2.2.2 "countersign/bigchaindb:$VERSION"
-      - name: Build the service images, and save all images
+          sudo infra/images/build java
+          infra/images/build release "$VERSION"
+      - name: Save the images
         run: |
-          infra/images/stage-lab
-          for service in medical billing insurance validator notification gateway countersign; do
-            docker build --build-arg SERVICE="$service" --build-arg REVISION="$GITHUB_SHA" \
-              --tag "countersign/$service:$VERSION" services
-          done
           cd target/release
           docker image ls "countersign/*:$VERSION" --format '{{.Repository}}:{{.Tag}}' | xargs docker save |
             gzip >"countersign-images-$VERSION.tar.gz"

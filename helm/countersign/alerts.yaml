@@ -112,7 +112,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot fetch the keys of an identity provider"}
 
-      # Certificates
+      # Certificates and tokens
       - alert: CountersignCertificateExpiresSoon
         expr: countersign_certificate_expiration_seconds - time() < 14 * 86400 >= 2 * 86400
         for: 10m
@@ -124,6 +124,19 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The {{ $labels.use }} certificate of {{ $labels.instance }} has expired, or expires within two days"
+      # Tokens live for minutes or for weeks, so the thresholds are relative. Only NaN (unknown) differs from itself.
+      - alert: CountersignVaultTokenExpiresSoon
+        expr: >-
+          countersign_vault_token_remaining_seconds < countersign_vault_token_lifetime_seconds / 4
+          or countersign_vault_token_remaining_seconds != countersign_vault_token_remaining_seconds
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} cannot renew its token for the key service"}
+      - alert: CountersignVaultTokenExpiresNow
+        expr: countersign_vault_token_remaining_seconds < clamp_max(countersign_vault_token_lifetime_seconds / 10, 86400)
+        labels: {severity: critical}
+        annotations:
+          summary: "The key service token of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
 
       # Changes
       - alert: CountersignNothingCommitted

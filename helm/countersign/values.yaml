@@ -8,10 +8,10 @@ organizations: []
 #    keysSecret: hospital-a-keys         # Secret with approval.key, seal.key and wrapping.key
 #    vault:                              # optional: the key service, Vault or OpenBao
 #      url: https://vault.vault.svc:8200
-#      token: {secret: hospital-a-vault, key: token}
+#      kubernetes: {role: hospital-a}    # or token: {secret: hospital-a-vault, key: token}
 #    store:                              # where the read model is stored: postgres or volume
 #      postgres:
-#        url: jdbc:postgresql://postgres.databases:5432/hospital_a
+#        url: jdbc:postgresql://postgres.databases:5432/hospital_a?sslmode=verify-full
 #        user: hospital_a
 #        password: {secret: hospital-a-database, key: password}
 #    validator: {enabled: true}          # overrides the 'validator' defaults below
@@ -21,7 +21,7 @@ organizations: []
 #    backup: {enabled: true}             # overrides the 'backup' defaults below
 
 image:
-  # Required for a first installation: the image countersign/countersign in your registry.
+  # Required: the image countersign/countersign in your registry.
   repository: ""
   tag: ""
   digest: ""
@@ -39,6 +39,8 @@ kafka:
   replication: -1
   retention: 30d
   client: {}
+  # Lets programs without a kafkaSecret connect without TLS. Set it only on a network that you trust.
+  allowPlaintext: false
 
 ledger:
   nodes: []
@@ -47,8 +49,6 @@ ledger:
 auth:
   audience: ""
   issuers: {}
-  # Required for a first installation. Choose 'strict', unless your clients need the weaker rules of 'legacy'.
-  privacy: ""
 
 # Defaults for each organization's member service. An entry in 'organizations' can override them.
 member:
@@ -117,7 +117,7 @@ gateway:
   # How the gateway obtains tokens for its organization's member service: oauth or local, as in member.outbound.
   tokens: {}
   # Settings in the format of the gateway's settings file: service, mllp, feeds, x12, cda, delivery, subscriptions,
-  # journal.keep.
+  # journal.keep. Each MLLP endpoint needs a time-zone, and x12 needs a zone.
   settings: {}
   # FHIR Subscriptions. They need a notification service, and use the egress rule networkPolicy.webhooks.
   subscriptions: {enabled: false, networks: [], trustSecret: ""}
@@ -200,8 +200,8 @@ ingress:
   className: ""
   tlsSecret: ""
   annotations: {}
-  # Whether to add the annotations that the retired ingress-nginx needs: ingress-nginx, other or auto.
-  controller: auto
+  # Whether to add the annotations that the retired ingress-nginx needs: ingress-nginx or other.
+  controller: other
 
 network:
   # Private certificate authorities that every program trusts in addition to the public ones. Name the ConfigMap or the

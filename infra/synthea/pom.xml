@@ -9,7 +9,7 @@
 
   <groupId>health.countersign</groupId>
   <artifactId>countersign-synthea</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <name>Countersign: synthetic patients</name>
 
   <properties>

@@ -1270,13 +1270,16 @@ public final class Verify {
         final Map<String, Member> members = new LinkedHashMap<>();
         final Map<String, SectionTerms> sections = new TreeMap<>();
         final Quorum seal;
+        /** The protocol features that the founders enabled. Later versions have them in their amendment. */
+        final List<?> features;
 
         Document(Object given) {
             tree = object(given);
             Map<String, Object> rest = new HashMap<>(tree);
             rest.remove("partners");
+            rest.remove("forms");
             fields(rest, "v", "version", "previous", "lanes", "organizations", "sections", "seal", "ledger");
-            long format = tree.containsKey("partners") ? 2 : 1;
+            long format = Math.max(tree.containsKey("partners") ? 2 : 1, tree.containsKey("forms") ? 3 : 1);
             require(Long.valueOf(format).equals(tree.get("v")), "a document with v = " + format);
             version = version(tree.get("version"));
             require(
@@ -1289,7 +1292,8 @@ public final class Verify {
             lanes = number(tree.get("lanes"));
             require(lanes >= 1 && lanes <= 256, "1 to 256 lanes");
             readMembers(list(tree.get("organizations")));
-            if (format == 2) {
+            features = tree.containsKey("forms") ? foundingFeatures(list(tree.get("forms"))) : List.of();
+            if (tree.containsKey("partners")) {
                 requirePartners(object(tree.get("partners")));
             }
             object(tree.get("sections")).forEach((section, terms) -> sections.put(section, SectionTerms.of(terms)));
@@ -1299,6 +1303,13 @@ public final class Verify {
             seal = sealPolicy.resolve(members.values(), null);
             sections.values().forEach(this::requireReaders);
             hash = toHex(sha256(statement("consortium", tree)));
+        }
+
+        private List<?> foundingFeatures(List<?> names) {
+            require(version.get(1).equals(1L) && !names.isEmpty(), "forms only in version 1, and at least one");
+            ascending(new HashSet<>(names.stream().map(Verify::string).toList()), names);
+            require(Amendment.KNOWN_FEATURES.containsAll(names), "only protocol features that this verifier knows");
+            return names;
         }
 
         private void readMembers(List<?> organizations) {
@@ -1401,7 +1412,12 @@ public final class Verify {
         }
 
         List<?> features() {
-            return amendment == null ? List.of() : amendment.features;
+            return amendment == null ? document.features : amendment.features;
+        }
+
+        /** Returns whether the consortium was founded without protocol features and has not been amended. */
+        boolean usesOriginalProtocol() {
+            return amendment == null && document.features.isEmpty();
         }
 
         String line() {
@@ -1526,7 +1542,7 @@ public final class Verify {
         boolean isValid(Epoch before) {
             try {
                 requireSuccessor(before);
-                if (before.amendment == null) {
+                if (before.usesOriginalProtocol()) {
                     requireValidFirstAmendment(before);
                 }
                 document.members.values().forEach(member -> requireUnusedIdAndKeys(before, member));
@@ -1630,7 +1646,7 @@ public final class Verify {
                 boolean allOthers = agreeing.size() == old.members.size() - 1;
                 boolean accepted = hasNewKeys(before, id)
                         ? accepting.contains(id) && (joins || agreeing.contains(id) || allOthers)
-                        : before.amendment != null || agreeing.contains(id);
+                        : !before.usesOriginalProtocol() || agreeing.contains(id);
                 if (!accepted) {
                     return false;
                 }
@@ -1927,7 +1943,8 @@ public final class Verify {
 
         private String verifyMetadata(Transaction tx) {
             Object metadata = tx.tree.get("metadata");
-            if (version > 1 && metadata != null && object(metadata).get("v") instanceof Long format && format > 2) {
+            boolean original = epoch.usesOriginalProtocol();
+            if (!original && metadata != null && object(metadata).get("v") instanceof Long format && format > 2) {
                 return "unknown-form";
             }
             Batch batch = Batch.orNull(metadata);
@@ -1938,7 +1955,7 @@ public final class Verify {
             if (fault != null) {
                 return fault;
             }
-            return batch == null || (version == 1 && batch.usesVersion2Format()) ? "metadata" : verifyBatch(tx, batch);
+            return batch == null || (original && batch.usesVersion2Format()) ? "metadata" : verifyBatch(tx, batch);
         }
 
         /**

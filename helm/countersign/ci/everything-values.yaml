@@ -32,7 +32,7 @@ organizations:
       - {api: "http://clinic-ledger:9984", stream: "ws://clinic-ledger:9985"}
     store:
       postgres:
-        url: jdbc:postgresql://postgres:5432/countersign
+        url: jdbc:postgresql://postgres:5432/countersign?sslmode=verify-full&sslrootcert=/etc/countersign/postgres/ca.crt
         user: clinic
         password: {secret: clinic-database, key: password}
         authority: {secret: postgres-ca, key: ca.crt}
@@ -41,6 +41,9 @@ organizations:
         migrator: {user: clinic_owner, password: {secret: clinic-database-owner, key: password}}
         timeouts: {connection: 6s, statement: 31s, lock: 32s, idleInTransaction: 2m, socket: 2m, start: 3m}
     serviceAccountAnnotations: {example.com/team: records}
+    vault:
+      url: https://vault.vault.svc:8200
+      kubernetes: {role: clinic, mount: cluster, audience: keys}
     attachments:
       s3: {bucket: clinic, region: eu-central-1, endpoint: "https://s3.clinic.example", defaultCredentials: false, accessKeyId: clinic, secretAccessKey: {secret: clinic-s3, key: secret}}
     validator:
@@ -99,6 +102,7 @@ image: {repository: registry.example/countersign, tag: "7", digest: "", pullPoli
 consortium: {configMap: valley, amendments: amended.json}
 kafka:
   bootstrapServers: ["kafka:9092"]
+  allowPlaintext: true
   replication: 1
   retention: 7d
   client: {ssl.endpoint.identification.algorithm: https}
@@ -106,7 +110,6 @@ ledger:
   nodes: [{api: "http://bigchaindb:9984", stream: "ws://bigchaindb:9985"}]
   timeout: 20s
 auth:
-  privacy: strict
   audience: valley
   issuers:
     local: {issuer: valley-local, jwks: '{"keys": []}', organizations: [clinic, insurer]}

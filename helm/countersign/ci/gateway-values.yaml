@@ -3,10 +3,11 @@ organizations:
   - id: hospital-a
     role: medical
     keysSecret: hospital-a-keys
+    kafkaSecret: hospital-a-member-kafka
     # The certificate must name the Service, RELEASE-hospital-a. The gateway trusts its issuer through network.trust.
     tlsSecret: hospital-a-tls
     store: {volume: {size: 5Gi}}
-    notification: {enabled: true, cursorKey: {secret: hospital-a-notification}}
+    notification: {enabled: true, kafkaSecret: hospital-a-notification-kafka, cursorKey: {secret: hospital-a-notification}}
     gateway:
       enabled: true
       journalKey: {secret: hospital-a-gateway}
@@ -18,6 +19,7 @@ organizations:
       settings:
         journal: {keep: 7d}
         cda: {time-zone: Europe/Berlin}
+        x12: {zone: Europe/Berlin}
         mllp:
           laboratory: {port: 2575, time-zone: Europe/Berlin, systems: {LAB: "urn:oid:2.999.1.9"}}
         feeds:
@@ -32,10 +34,10 @@ network:
   trust: {secret: hospital-a-tls}
 kafka:
   bootstrapServers: ["kafka:9092"]
+preparation: {kafkaSecret: operator-kafka}
 ledger:
   nodes: [{api: "http://bigchaindb:9984", stream: "ws://bigchaindb:9985"}]
 auth:
-  privacy: strict
   issuers:
     login:
       issuer: https://login.hospital-a.example/

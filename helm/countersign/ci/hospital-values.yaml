@@ -40,7 +40,6 @@ ledger:
     - {api: "https://ledger.insurer.example", stream: "wss://ledger.insurer.example"}
 
 auth:
-  privacy: strict
   audience: hospital-a
   issuers:
     login:

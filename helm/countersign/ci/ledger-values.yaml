@@ -3,9 +3,10 @@ organizations:
   - id: insurer
     role: insurance
     keysSecret: insurer-keys
+    kafkaSecret: insurer-member-kafka
     store: {volume: {size: 20Gi}}
-    validator: {enabled: true}
-    notification: {enabled: true, cursorKey: {secret: insurer-notification}}
+    validator: {enabled: true, kafkaSecret: insurer-validator-kafka}
+    notification: {enabled: true, kafkaSecret: insurer-notification-kafka, cursorKey: {secret: insurer-notification}}
     ledgerNode:
       enabled: true
       image: {repository: registry.example/countersign/bigchaindb}
@@ -17,10 +18,10 @@ organizations:
 image: {repository: registry.example/countersign/countersign}
 kafka:
   bootstrapServers: ["kafka:9092"]
+preparation: {kafkaSecret: operator-kafka}
 ledger:
   nodes: [{api: "https://ledger.hospital-a.example", stream: "wss://ledger.hospital-a.example"}]
 auth:
-  privacy: strict
   issuers:
     login:
       issuer: https://login.insurer.example/

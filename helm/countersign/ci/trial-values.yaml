@@ -1,6 +1,6 @@
 # Everything in one cluster, to try it out: a hospital with two replicas on PostgreSQL, an office and an insurer each with a
 # file on a volume, one validator, and streams from the insurer's notification service. The office's service asks the
-# hospital's for citations, in a release called 'records'. Nobody has to authenticate to Kafka.
+# hospital's for citations, in a release called 'records'. Kafka and PostgreSQL are used without TLS.
 organizations:
   - id: hospital
     role: medical
@@ -8,7 +8,7 @@ organizations:
     keysSecret: hospital-keys
     store:
       postgres:
-        url: jdbc:postgresql://postgres:5432/hospital
+        url: jdbc:postgresql://postgres:5432/hospital?sslmode=disable
         user: hospital
         password: {secret: hospital-database, key: password}
     validator: {enabled: true}
@@ -34,17 +34,18 @@ consortium:
 
 kafka:
   bootstrapServers: ["kafka:9092"]
+  allowPlaintext: true
 
 ledger:
   nodes:
     - {api: "http://bigchaindb:9984", stream: "ws://bigchaindb:9985"}
 
 auth:
-  privacy: strict
   issuers:
     local:
       issuer: countersign-laptop
       jwks: '{"keys": []}'
+      organizations: [hospital, office, insurer]
     office:
       issuer: office-service
       jwks: '{"keys": []}'

@@ -10,8 +10,8 @@ metadata:
     {{- include "countersign.selector" (dict "root" .root "program" .job) | nindent 4 }}
 spec:
   {{- include "countersign.pod" .root | nindent 2 }}
-  {{- if (($program.attachments).s3).defaultCredentials }}
-  # The access to the bucket is granted to the program's service account.
+  {{- if or (($program.attachments).s3).defaultCredentials ($program.vault).kubernetes }}
+  # The access to the bucket or the key service is granted to the program's service account.
   serviceAccountName: {{ $program.name }}
   {{- end }}
   restartPolicy: Never

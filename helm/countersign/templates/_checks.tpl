@@ -8,6 +8,10 @@
     {{- fail "set both network.proxy.user and network.proxy.password, or neither" -}}
   {{- end -}}
 {{- end -}}
+{{- /* 'auto' is the default of 0.5.0, which 'helm upgrade --reuse-values' keeps. */ -}}
+{{- if and .root.Values.ingress.enabled (eq (.root.Values.ingress.controller | default "") "auto") -}}
+  {{- fail "the chart no longer guesses the Ingress controller: set ingress.controller to 'ingress-nginx' or 'other'" -}}
+{{- end -}}
 {{- $owners := dict -}}
 {{- range $program := .programs -}}
   {{- if eq .kind "member" -}}
@@ -41,32 +45,14 @@
 {{- end -}}
 {{- end -}}
 
-{{- /* Fails if a default value is missing, as it is when a newer chart gets the values of an older release. */ -}}
-{{- define "countersign.requireDefaults" -}}
-{{- if not . -}}
-  {{- fail "the chart's default values are missing: upgrade with --reset-then-reuse-values instead of --reuse-values" -}}
-{{- end -}}
-{{- end -}}
-
 {{- /* Describes the claim or bucket in which a program stores attachments, if it has one. */ -}}
 {{- define "countersign.attachmentStore" -}}
 {{- with (.attachments).claim }}claim {{ . }}{{ end -}}
 {{- with (.attachments).s3 }}bucket {{ .bucket }}{{ with .endpoint }} at {{ . }}{{ end }}{{ end -}}
 {{- end -}}
 
-{{- /* Warns about combinations that work only in part. They are not refused, because existing releases may use them. */ -}}
+{{- /* Warns about combinations that work only in part, or only with certain certificates and volumes. */ -}}
 {{- define "countersign.warnings" -}}
-{{- range include "countersign.unsafeValues" . | fromYamlArray }}
-
-{{ printf "WARNING: %s" . | wrap 120 }}
-{{- end }}
-{{- range include "countersign.ledgerNodes" . | fromYaml }}
-{{- if and (eq (.image.tag | default "") "2.2.2") (not .image.digest) }}
-
-WARNING: {{ .name }} uses the image tag 2.2.2, so upgrades do not update it. Push the image
-countersign/bigchaindb:{{ $.Chart.AppVersion }} to your registry, and set ledgerNode.image.tag to "".
-{{- end }}
-{{- end }}
 {{- $programs := (include "countersign.programs" . | fromYaml).programs }}
 {{- range $program := $programs }}
 {{- if and .tlsSecret (not .internalUrl) (not (include "countersign.network.trust" $)) }}
@@ -99,9 +85,9 @@ This also blocks upgrades, which start a new pod first. Use a ReadWriteMany clai
 {{- end }}
 {{- end }}
 {{- end }}
-{{- if and .Values.ingress.enabled (include "countersign.usesIngressNginx" .) }}
+{{- if and .Values.ingress.enabled (eq (.Values.ingress.controller | default "") "ingress-nginx") }}
 
-WARNING: The Ingresses have annotations for ingress-nginx, which no longer receives security fixes. Move to httpRoute.
-If you use another controller, set ingress.controller to 'other'; see "Publish the APIs" in the chart's README.md.
+WARNING: The Ingresses have annotations for ingress-nginx, which no longer receives security fixes. Move to httpRoute;
+see "Publish the APIs" in the chart's README.md.
 {{- end }}
 {{- end -}}

@@ -45,9 +45,13 @@ projected:
         name: {{ $program.keysSecret }}
         optional: true
         items: [{key: database.key, path: keys/database.key}]
+    {{- with .kubernetes }}
+    - serviceAccountToken: {path: vault/jwt, audience: {{ .audience | default "vault" | toJson }}}
+    {{- else }}
     - secret:
         name: {{ .token.secret }}
         items: [{key: {{ .token.key }}, path: vault/token}]
+    {{- end }}
     {{- end }}
     {{- with dig "webhooks" "trustSecret" "" $program }}
     - secret:

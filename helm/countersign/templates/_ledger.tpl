@@ -4,7 +4,6 @@
 {{- range .Values.organizations -}}
   {{- $node := mergeOverwrite (deepCopy ($.Values.ledgerNode | default dict)) (.ledgerNode | default dict) -}}
   {{- if $node.enabled -}}
-    {{- include "countersign.requireDefaults" ($.Values.ledgerNode).image -}}
     {{- $name := printf "%s-%s-ledger" $.Release.Name .id -}}
     {{- include "countersign.checkName" $name -}}
     {{- $addresses := dict "api" (printf "http://%s:9984" $name) "stream" (printf "ws://%s:9985" $name) -}}
@@ -23,7 +22,7 @@
 {{- end -}}
 
 {{- define "countersign.ledgerImage" -}}
-{{- include "countersign.imageReference" (dict "root" .root "image" .node.image "fallback" "countersign/bigchaindb") -}}
+{{- include "countersign.imageReference" (dict "root" .root "image" .node.image) -}}
 {{- end -}}
 
 {{- /* A pod that exits as soon as a node's image has been pulled. Arguments: root, program (for the labels) and node. */ -}}

@@ -42,7 +42,7 @@ variables also reach the jobs and any command that an operator runs in a pod.
 {{- define "countersign.network.trust" -}}
 {{- with (.Values.network).trust -}}
 {{- if or .configMap .secret -}}
-{{- toYaml (dict "kind" (empty .secret | ternary "configMap" "secret") "name" (or .secret .configMap) "key" (.key | default "ca.crt")) -}}
+{{- toYaml (dict "kind" (empty .secret | ternary "configMap" "secret") "name" (or .secret .configMap) "key" .key) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

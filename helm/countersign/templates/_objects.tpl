@@ -19,13 +19,13 @@ countersign.health/organization: {{ . }}
 {{- end -}}
 
 {{- define "countersign.image" -}}
-{{- include "countersign.imageReference" (dict "root" . "image" .Values.image "fallback" "countersign/countersign") -}}
+{{- include "countersign.imageReference" (dict "root" . "image" .Values.image) -}}
 {{- end -}}
 
-{{- /* The reference to an image. 'fallback' is the repository of releases that were installed without choosing one. */ -}}
+{{- /* The reference to an image, by its digest if it has one. */ -}}
 {{- define "countersign.imageReference" -}}
 {{- with .image -}}
-{{ .repository | default $.fallback }}{{ if .digest }}@{{ .digest }}{{ else }}:{{ .tag | default $.root.Chart.AppVersion }}{{ end }}
+{{ .repository }}{{ if .digest }}@{{ .digest }}{{ else }}:{{ .tag | default $.root.Chart.AppVersion }}{{ end }}
 {{- end -}}
 {{- end -}}
 
@@ -104,7 +104,7 @@ resources: {requests: {storage: {{ .size }}}}
 {{- /* One rule of a NetworkPolicy: these ports may be gone out to; an empty 'to' is any address. */ -}}
 {{- define "countersign.to" -}}
 - ports:
-    {{- range .ports }}
+    {{- range required "a rule under networkPolicy is missing, or has no ports" .ports }}
     - {port: {{ . }}, protocol: TCP}
     {{- if eq (int .) 53 }}
     - {port: 53, protocol: UDP}

@@ -47,7 +47,6 @@ service and gateway where they are switched on. Each has what its kind has, over
       {{- fail (printf "%s sets restore.%s, but that program is not enabled or has no volume" $id $part) -}}
     {{- end -}}
     {{- if and $program.enabled (or $backup.enabled $restore) -}}
-      {{- include "countersign.requireDefaults" ($.Values.backup).resources -}}
       {{- $_ := set $program "backup" $backup -}}
     {{- end -}}
     {{- with $restore -}}

@@ -1,14 +1,22 @@
-{{- /*
-The unsafe values of this release, as a YAML list of messages. A first installation refuses them. Existing releases may
-depend on them, so an upgrade only warns.
-*/ -}}
+{{- /* The unsafe values of this release, as a YAML list of messages. */ -}}
 {{- define "countersign.unsafeValues" -}}
-{{- if and .Values.organizations (not .Values.auth.privacy) }}
-- auth.privacy is not set. Set it to 'strict', or to 'legacy' to keep the weaker privacy rules of earlier releases.
+{{- if eq (.Values.auth.privacy | default "") "legacy" }}
+- The privacy mode 'legacy' no longer exists. Prepare your clients as described in docs/how-to/upgrade.md#from-050, and
+  then delete auth.privacy.
 {{- end }}
-{{- if and .Values.organizations (not .Values.image.repository) }}
+{{- if and (or .Values.organizations .Values.kafka.bootstrapServers .Values.ledger.nodes) (not .Values.image.repository) }}
 - image.repository is not set, and the project publishes no images on Docker Hub. Push the image
   countersign/countersign to your registry, and set image.repository to its name there.
+{{- end }}
+{{- if and .Values.preparation.topics (include "countersign.kafkaIsExposed" (dict "root" $ "program" .Values.preparation)) }}
+- The job that creates the topics would connect to Kafka without TLS. Set preparation.kafkaSecret. On a network that you
+  trust, set kafka.allowPlaintext to true instead.
+{{- end }}
+{{- range $name, $issuer := .Values.auth.issuers }}
+{{- if not (or .organization .organizations) }}
+- auth.issuers.{{ $name }} does not name the organization that its tokens act for. Set its 'organization', or list under
+  'organizations' those that its tokens may name.
+{{- end }}
 {{- end }}
 {{- range include "countersign.ledgerNodes" . | fromYaml }}
 {{- if not .image.repository }}
@@ -26,6 +34,56 @@ depend on them, so an upgrade only warns.
 - The notification service {{ .name }} has webhooks but no volume, so it loses all subscriptions if Kafka moves or loses
   its data. Set notification.volume.size.
 {{- end }}
+{{- if and (ne .kind "gateway") (include "countersign.kafkaIsExposed" (dict "root" $ "program" .)) }}
+- {{ .name }} would connect to Kafka without TLS. Set {{ .kind }}.kafkaSecret, and do not override security.protocol in
+  kafka.client. On a network that you trust, set kafka.allowPlaintext to true instead.
+{{- end }}
+{{- if include "countersign.postgresIsExposed" ((.store).postgres).url }}
+- {{ .name }} could connect to PostgreSQL without TLS. Add sslmode=verify-full to the query of store.postgres.url. On a
+  network that you trust, add sslmode=require or sslmode=disable instead.
+{{- end }}
+{{- $gateway := .name }}
+{{- range include "countersign.missingTimeZones" (.settings | default dict) | fromYamlArray }}
+- {{ $gateway }} cannot interpret times without an offset. Set gateway.settings.{{ . }} to the senders' time zone, such
+  as America/Chicago.
+{{- end }}
+{{- end }}
+{{- end -}}
+
+{{- /* Returns "yes" if a program would refuse its Kafka settings, because they name other machines without TLS. */ -}}
+{{- define "countersign.kafkaIsExposed" -}}
+{{- $protocol := get (include "countersign.kafkaClient" . | fromYaml) "security.protocol" | trim | upper -}}
+{{- if not (or .root.Values.kafka.allowPlaintext (has $protocol (list "SSL" "SASL_SSL"))) -}}
+  {{- range .root.Values.kafka.bootstrapServers }}{{ if not (include "countersign.isLoopback" .) }}yes{{ end }}{{ end -}}
+{{- end -}}
+{{- end -}}
+
+{{- /* Returns "yes" if a JDBC URL names another machine, and lets the driver fall back to a connection without TLS. */ -}}
+{{- define "countersign.postgresIsExposed" -}}
+{{- with . -}}
+  {{- $mode := regexFindAll "[?&]sslmode=[^&]*" . -1 | last | default "" | splitList "=" | last | lower -}}
+  {{- $verifies := and (not $mode) (regexMatch "[?&]ssl(=(?i:true)?)?(&|$)" .) -}}
+  {{- if not (or $verifies (has $mode (list "disable" "require" "verify-ca" "verify-full"))) -}}
+    {{- range trimPrefix "jdbc:postgresql://" . | splitList "/" | first | splitList "," -}}
+      {{- if not (include "countersign.isLoopback" .) }}yes{{ end -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "countersign.isLoopback" -}}
+{{- if regexMatch `^((?i:localhost)|127(\.[0-9]+){3}|\[::1\])(:[0-9]+)?$` . }}yes{{ end -}}
+{{- end -}}
+
+{{- /* The time zone settings that are missing from a gateway's configured inputs, as a YAML list. */ -}}
+{{- define "countersign.missingTimeZones" -}}
+{{- range $name, $endpoint := .mllp }}
+{{- if not (dig "time-zone" "" ($endpoint | default dict)) }}
+- mllp.{{ $name }}.time-zone
+{{- end }}
+{{- end }}
+{{- if and .x12 (not .x12.zone) }}
+- x12.zone
 {{- end }}
 {{- end -}}
 

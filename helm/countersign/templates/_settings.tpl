@@ -6,7 +6,7 @@ management: {host: 0.0.0.0, port: 9400}
 {{- if ($values.tracing).endpoint }}
 tracing:
   endpoint: {{ toJson $values.tracing.endpoint }}
-  sample-percent: {{ $values.tracing.samplePercent | default 100 }}
+  sample-percent: {{ $values.tracing.samplePercent }}
   {{- if $values.tracing.authorization }}
   authorization-file: tracing/authorization
   {{- end }}
@@ -31,8 +31,9 @@ http:
   key: tls/tls.key
   {{- end }}
 auth:
-  audience: {{ include "countersign.audience" . | toJson }}
-  {{- if and (has $program.kind (list "member" "gateway")) (eq ($values.auth.privacy | default "legacy") "strict") }}
+  audience: {{ $values.auth.audience | default $program.organization | toJson }}
+  {{- if has $program.kind (list "member" "gateway") }}
+  {{- /* image.tag or image.digest may still select 0.5.0, which is not strict by default. */}}
   privacy: strict
   {{- end }}
   {{- with $program.gatewayUrl }}
@@ -63,7 +64,7 @@ auth:
       {{- end }}
     {{- end }}
   {{- with $program.outbound }}
-  {{- $own := eq $program.kind "gateway" | ternary (dict "audience" (include "countersign.audience" (dict "root" $.root "program" (dict "organization" $program.organization "name" (trimSuffix "-gateway" $program.name))))) dict }}
+  {{- $own := eq $program.kind "gateway" | ternary (dict "audience" ($values.auth.audience | default $program.organization)) dict }}
   outbound:
     {{- include "countersign.settings.outbound" (merge $own .) | nindent 4 }}
   {{- end }}
@@ -71,23 +72,8 @@ auth:
 {{ include (printf "countersign.settings.%s" $program.kind) . }}
 {{- end -}}
 
-{{- /*
-What tokens for an organization's programs must name: what the values say, else its id. An installation that began when
-all organizations had 'countersign' in common keeps that.
-*/ -}}
-{{- define "countersign.audience" -}}
-{{- $own := .program.organization -}}
-{{- if and .root.Release.IsUpgrade (not .root.Values.auth.audience) -}}
-  {{- $installed := lookup "v1" "ConfigMap" .root.Release.Namespace .program.name | default dict -}}
-  {{- if contains "auth:\n  audience: \"countersign\"" (dig "data" "settings.yaml" "" $installed) -}}
-    {{- $own = "countersign" -}}
-  {{- end -}}
-{{- end -}}
-{{- .root.Values.auth.audience | default $own -}}
-{{- end -}}
-
-{{- /* A kafkaSecret makes it TLS with a certificate on both sides: a file that is renewed counts without a restart. */ -}}
-{{- define "countersign.settings.kafka" -}}
+{{- /* A program's Kafka client properties. A kafkaSecret selects mutual TLS, and can be renewed without a restart. */ -}}
+{{- define "countersign.kafkaClient" -}}
 {{- $client := dict -}}
 {{- if .program.kafkaSecret -}}
 {{- $client = dict
@@ -97,12 +83,19 @@ all organizations had 'countersign' in common keeps that.
   "ssl.truststore.type" "PEM"
   "ssl.truststore.location" "/etc/countersign/kafka/ca.crt" -}}
 {{- end -}}
+{{- toYaml (mergeOverwrite $client (.root.Values.kafka.client | default dict)) -}}
+{{- end -}}
+
+{{- define "countersign.settings.kafka" -}}
 {{- with .root.Values.kafka -}}
 kafka:
   bootstrap-servers: {{ toJson .bootstrapServers }}
   replication: {{ .replication }}
   retention: {{ .retention }}
-  client: {{ toJson (mergeOverwrite $client .client) }}
+  client: {{ include "countersign.kafkaClient" $ | fromYaml | toJson }}
+  {{- if .allowPlaintext }}
+  allow-plaintext: true
+  {{- end }}
 {{- end -}}
 {{- end -}}
 
@@ -139,8 +132,12 @@ organization: {{ .organization }}
 keys: keys
 {{- with .vault }}
 vault:
+  {{- with .kubernetes }}
+  kubernetes: {{ set (omit . "audience") "jwt-file" "vault/jwt" | toJson }}
+  {{- else }}
   token-file: vault/token
-  {{- range $name, $value := omit . "token" }}
+  {{- end }}
+  {{- range $name, $value := omit . "token" "kubernetes" }}
   {{ $name }}: {{ toJson $value }}
   {{- end }}
 {{- end }}

@@ -2,8 +2,8 @@
 {{- range $program := (include "countersign.programs" . | fromYaml).programs }}
 {{- with $program.host }}
 {{- $annotations := dict }}
-{{- if include "countersign.usesIngressNginx" $ }}
-{{- $annotations = include "countersign.ingressNginxAnnotations" (dict "root" $ "program" $program) | fromYaml }}
+{{- if eq ($.Values.ingress.controller | default "") "ingress-nginx" }}
+{{- $annotations = include "countersign.ingressNginxAnnotations" $program | fromYaml }}
 {{- end }}
 {{- range $name, $value := $.Values.ingress.annotations }}
 {{- $annotations = kindIs "invalid" $value | ternary (omit $annotations $name) (set $annotations $name $value) }}
@@ -40,26 +40,13 @@ spec:
 {{- end }}
 {{- end }}
 
-{{- /*
-Returns "yes" if the Ingresses need annotations for ingress-nginx. Earlier releases always added them, and that
-controller can have any class name. 'auto' therefore omits them only if the class names another controller.
-*/ -}}
-{{- define "countersign.usesIngressNginx" -}}
-{{- $controller := .Values.ingress.controller | default "auto" -}}
-{{- $class := .Values.ingress.className | default "" -}}
-{{- $other := regexMatch "^(alb|apisix|azure-application-gateway|cilium|contour|gce|haproxy|istio|kong|openshift-default|traefik)$" $class -}}
-{{- if or (eq $controller "ingress-nginx") (and (eq $controller "auto") (not $other)) }}yes{{ end -}}
-{{- end -}}
-
 {{- /* Allows large uploads, keeps event streams open, and disables response buffering, which would delay events. */ -}}
 {{- define "countersign.ingressNginxAnnotations" -}}
-{{- if hasKey .root.Values.ingress "annotations" }}
 nginx.ingress.kubernetes.io/proxy-body-size: 100m
 nginx.ingress.kubernetes.io/proxy-buffering: "off"
 nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
 nginx.ingress.kubernetes.io/proxy-send-timeout: "3600"
-{{- end }}
-{{- if .program.tlsSecret }}
+{{- if .tlsSecret }}
 nginx.ingress.kubernetes.io/backend-protocol: HTTPS
 {{- end }}
 {{- end -}}

@@ -61,7 +61,7 @@ spec:
         {{- end }}
 {{- end }}
 {{- if dig "dashboard" "enabled" false .Values.monitoring }}
-{{- $sidecarLabels := dig "dashboard" "labels" (dict "grafana_dashboard" "1") .Values.monitoring }}
+{{- $sidecarLabels := .Values.monitoring.dashboard.labels | default dict }}
 ---
 apiVersion: v1
 kind: ConfigMap

@@ -27,10 +27,10 @@ spec:
 {{- $needs = append $needs $policy.issuers }}
 {{- end }}
 {{- if or (dig "webhooks" "enabled" false $program) (dig "subscriptions" "enabled" false $program) }}
-{{- $needs = append $needs ($policy.webhooks | default (dict "ports" (list 443))) }}
+{{- $needs = append $needs $policy.webhooks }}
 {{- end }}
 {{- if dig "attachments" "s3" "" $program }}
-{{- $needs = append $needs ($policy.s3 | default (dict "ports" (list 443))) }}
+{{- $needs = append $needs $policy.s3 }}
 {{- end }}
 {{- $callsServices := and $program.outbound (ne $program.kind "gateway") }}
 {{- range $programs }}

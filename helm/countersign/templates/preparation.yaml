@@ -20,7 +20,7 @@ lanes is then an ordinary object, and retries until enough members have started 
 {{- $apis := list }}{{ $streams := list }}
 {{- range $nodes }}{{ $apis = append $apis .api }}{{ $streams = append $streams .stream }}{{ end }}
 {{- $lanes := dict "kind" "preparation" "program" "lanes" "name" (printf "%s-lanes" .Release.Name) "needs" (list $policy.dns $policy.ledger) "arguments" (list "consortium" "open" "/etc/countersign/genesis.json" "--ledger" (join "," $apis) "--ledger-stream" (join "," $streams)) }}
-{{- range $job := list (.Values.preparation.topics | ternary $topics dict) (.Values.preparation.lanes | ternary $lanes dict) }}
+{{- range $job := list (and .Values.preparation.topics .Values.kafka.bootstrapServers $topics) (and .Values.preparation.lanes $nodes $lanes) }}
 {{- if $job }}
 {{- $context := dict "root" $ "program" $job }}
 {{- $hook := or (eq $job.program "topics") (empty $hosted) }}

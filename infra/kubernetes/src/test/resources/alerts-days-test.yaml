@@ -55,3 +55,28 @@ tests:
           - {labels: '{alertname="CountersignBackupFailed",cronjob="never"}', value: 1}
           - {labels: '{alertname="CountersignBackupOverdue",cronjob="suspended"}', value: 1}
           - {labels: '{alertname="CountersignBackupOverdue",cronjob="late"}', value: 1}
+
+  - name: a key service token alerts before it expires, unless it is renewed, replaced or does not expire
+    interval: 1h
+    input_series:
+      - {series: 'countersign_vault_token_remaining_seconds{instance="expires"}', values: '259200-3600x72'}
+      - {series: 'countersign_vault_token_lifetime_seconds{instance="expires"}', values: '259200x72'}
+      - {series: 'countersign_vault_token_remaining_seconds{instance="replaced"}', values: '259200-3600x50 259200-3600x21'}
+      - {series: 'countersign_vault_token_lifetime_seconds{instance="replaced"}', values: '259200x72'}
+      - {series: 'countersign_vault_token_remaining_seconds{instance="renewed"}', values: '540x72'}
+      - {series: 'countersign_vault_token_lifetime_seconds{instance="renewed"}', values: '600x72'}
+      - {series: 'countersign_vault_token_remaining_seconds{instance="root"}', values: 'Inf+0x72'}
+      - {series: 'countersign_vault_token_lifetime_seconds{instance="root"}', values: '0x72'}
+      - {series: 'countersign_vault_token_remaining_seconds{instance="unknown"}', values: '_x60 NaN+0x12'}
+      - {series: 'countersign_vault_token_lifetime_seconds{instance="unknown"}', values: '_x60 NaN+0x12'}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 54h}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 56h
+        exp_samples: [{labels: '{alertname="CountersignVaultTokenExpiresSoon",instance="expires"}', value: 1}]
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 65h
+        exp_samples:
+          - {labels: '{alertname="CountersignVaultTokenExpiresNow",instance="expires"}', value: 1}
+          - {labels: '{alertname="CountersignVaultTokenExpiresSoon",instance="expires"}', value: 1}
+          - {labels: '{alertname="CountersignVaultTokenExpiresSoon",instance="unknown"}', value: 1}

@@ -9,7 +9,7 @@ organizations:
         local: {issuer: hospital-gateway, key: {secret: hospital-gateway, key: tokens.key}}
       settings:
         mllp:
-          ward: {port: 2575}
+          ward: {port: 2575, time-zone: UTC}
       senders: [{podSelector: {matchLabels: {app: gate}}}]
       volume: {size: 1Gi}
   office:

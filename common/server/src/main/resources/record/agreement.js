@@ -7,6 +7,9 @@ const KNOWN_FORMS = [
   'groups', 'handover', 'large-claims', 'numbers', 'relocation', 'restrictions', 'roles',
 ];
 
+/** @type {(forms: string[]) => boolean} */
+const areKnown = (forms) => forms.every((form) => KNOWN_FORMS.includes(form));
+
 /** A policy such as `all(role:insurance, any(role:medical))` over these parties; it fails if they cannot satisfy it. */
 export function resolve(text, parties, author) {
   const words = text.match(/role:[a-z0-9-]+|[a-z0-9-]+|[(),]/g);
@@ -64,7 +67,8 @@ export class Agreement {
   /** The latest agreement; it fails if not every founder signed all of the file, or if an amendment does not count. */
   static async of(file, amendments) {
     const { document, signatures, lanes, annexSignatures, ledger } = file;
-    if (!isDocument(document)) throw new Error('The consortium file has a form that this page does not know');
+    const { forms = [] } = document;
+    if (!isDocument(document) || !areKnown(forms)) throw new Error('The consortium file has a form that this page does not know');
     const fingerprint = digest('consortium', document);
     const annex = { v: ledger ? 2 : 1, document: fingerprint, lanes, ...(ledger ? { ledger } : {}) };
     for (const [given, signed] of [[signatures, statement('consortium', document)], [annexSignatures, statement('annex', annex)]]) {
@@ -73,10 +77,10 @@ export class Agreement {
         if (!by.has(id) || !await isSigned(keys.approval, by.get(id), signed)) throw new Error(`${id} did not sign the consortium file`);
       }
     }
-    let agreement = new Agreement({ document, ledger, forms: [] }, lanes, []);
+    let agreement = new Agreement({ document, ledger, forms }, lanes, []);
     for (const amendment of amendments) {
       if (!await counts(agreement, amendment)) throw new Error(`The members did not agree on version ${agreement.all.length + 1}`);
-      if (!amendment.forms.every((form) => KNOWN_FORMS.includes(form))) throw new Error('The consortium uses a form that this page does not know');
+      if (!areKnown(amendment.forms)) throw new Error('The consortium uses a form that this page does not know');
       agreement = new Agreement(amendment, lanes, agreement.all);
     }
     return agreement;
@@ -89,6 +93,8 @@ export class Agreement {
     this.all = [...earlier, this];
     /** By which it came; the founders have none. */
     this.amendment = earlier.length ? terms : undefined;
+    /** Whether the consortium was founded without protocol features and has not been amended. */
+    this.usesOriginalProtocol = !earlier.length && !forms.length;
     this.fingerprint = earlier.length ? fingerprintOf(terms) : digest('consortium', document);
     this.members = new Map(document.organizations.map((each) => [each.id, each]));
   }

@@ -9,13 +9,15 @@ const unsigned = ({ signatures, ...rest }) => rest;
 /** What names an amendment, whoever has signed it. */
 export const fingerprintOf = (amendment) => digest('amendment', unsigned(amendment));
 
-/** Whether a document has the form that its `v` says: the second has partners, who are other members. */
-export function isDocument({ v, organizations, partners }) {
-  if (partners === undefined) return v === 1;
+/** Whether a document's fields match its `v`. Format 2 has partners, who are other members. Format 3 has the founders' protocol features. */
+export function isDocument({ v, version, organizations, partners, forms }) {
+  if (v !== Math.max(1, partners === undefined ? 0 : 2, forms === undefined ? 0 : 3)) return false;
+  if (forms !== undefined && !(version[1] === 1 && Array.isArray(forms) && forms.length > 0 && isAscending(forms))) return false;
+  if (partners === undefined) return true;
   const members = new Set(organizations.map((each) => each.id));
   const fits = ([id, others]) => isAscending(others) && others.length > 0 && !others.includes(id) && [id, ...others].every((each) => members.has(each));
   const lists = Object.entries(partners ?? {});
-  return v === 2 && lists.length > 0 && lists.every(fits);
+  return lists.length > 0 && lists.every(fits);
 }
 
 const hasNewKeys = (before, member) => !same(before.members.get(member.id)?.keys, member.keys);
@@ -28,7 +30,7 @@ function follows(before, { document, ledger, forms }) {
     && before.forms.every((form) => forms.includes(form));
 }
 
-/** The first amendment may only remove members, and then adapt the terms. */
+/** The first amendment of a consortium without protocol features may only remove members, and then adapt the terms. */
 function changesNothing(before, { document, ledger }) {
   const old = before.document;
   return document.organizations.every((each) => same(before.members.get(each.id), each)) && same(ledger, before.ledger)
@@ -61,12 +63,12 @@ async function isAgreed(before, amendment) {
   const allOthers = agreeing.length === before.members.size - 1;
   const isContent = (member) => (hasNewKeys(before, member)
     ? accepting.includes(member.id) && (!before.members.has(member.id) || agreeing.includes(member.id) || allOthers)
-    : before.amendment !== undefined || agreeing.includes(member.id));
+    : !before.usesOriginalProtocol || agreeing.includes(member.id));
   return organizations.every(isContent) && before.maySeal(agreeing) && 2 * agreeing.length > before.members.size;
 }
 
 /**
- * Whether the format version of an amendment matches its fields. Version 2 hides withheld entries, and version 3 moves Kafka. An earlier amendment must have made each possible.
+ * Whether the format version of an amendment matches its fields. Version 2 hides withheld entries, and version 3 moves Kafka. The protocol feature for each must be enabled already.
  *
  * @type {(before: {forms: string[]}, amendment: {v: number, withheld?: string, kafka?: object}) => boolean}
  */
@@ -77,7 +79,7 @@ const hasValidFormat = (before, { v, withheld, kafka }) => v === Math.max(1, wit
 /** Whether an amendment has a form that may follow an agreement, and enough signatures. */
 export async function counts(before, amendment) {
   const { organizations } = amendment.document;
-  return hasValidFormat(before, amendment) && isDocument(amendment.document) && follows(before, amendment) && (before.amendment !== undefined || changesNothing(before, amendment))
+  return hasValidFormat(before, amendment) && isDocument(amendment.document) && follows(before, amendment) && (!before.usesOriginalProtocol || changesNothing(before, amendment))
     && organizations.every((member) => isFresh(before, member))
     && amendment.contacts.every(([id]) => organizations.some((member) => member.id === id && hasNewKeys(before, member)))
     && isAgreed(before, amendment);

@@ -110,7 +110,7 @@ async function endConsent(entry, view) {
  * @type {(entry: Entry, view: View, label: string, question: string) => HTMLElement | false}
  */
 export const endButton = (entry, view, label, question) => mayManageConsents(view) && view.record.isOwn(entry.card) && !hasEnded(entry)
-  && !(view.isGuardian && isPatientsOwnDenial(entry.resource))
+  && !(view.isGuardian && isPatientsOwnDenial(entry))
   && button(label, () => openConsentDialog(view, {
     title: label, content: el('p', {}, question), confirm: words.consentEndYes, send: () => endConsent(entry, view),
   }));

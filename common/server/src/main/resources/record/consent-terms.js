@@ -4,6 +4,8 @@ import { many } from './reading/json.js';
 
 /** @typedef {import('./view.js').Entry} Entry */
 /** @typedef {'R' | 'V'} Level restricted or very restricted; V includes R */
+/** @typedef {{excluded: string[], from?: string, until?: string}} Restriction an opt-out if `excluded` is empty */
+/** @typedef {{restrictions: Restriction[], guardians: string[], stricter: boolean}} Refusal how the service enforces a Consent */
 /** @typedef {{policy: 'OPTIN' | 'OPTOUT', provision: object}} Terms */
 
 export const ORGANIZATIONS = 'https://countersign.health/organizations';
@@ -89,7 +91,7 @@ export const confidentiality = (resource) => highestLevel([
 /** @typedef {{resource: any, restricted?: string}} LabeledEntry */
 
 /**
- * Returns the confidentiality level of an entry. In the privacy mode `legacy`, its change can have a higher level than its label.
+ * Returns the confidentiality level of an entry. A change of release 0.5.0 or earlier can have a higher level than its labels.
  *
  * @type {(entry: LabeledEntry) => Level | undefined}
  */
@@ -136,10 +138,10 @@ export const isRestriction = (entry) => entry.effect === 'enforced' && entry.exc
 /**
  * Returns whether a Consent is a denial that a guardian cannot end, because no guardian has recorded it.
  *
- * @type {(consent: any) => boolean}
+ * @type {(entry: Entry) => boolean}
  */
-export const isPatientsOwnDenial = (consent) => (consent.provision?.type === 'deny' || many(consent.policyRule?.coding).some((coding) => coding?.code === 'OPTOUT'))
-  && !many(consent.extension).some((extension) => extension?.url === RECORDED_BY_GUARDIAN);
+export const isPatientsOwnDenial = ({ refusal, resource }) => (refusal !== undefined || resource.provision?.type === 'deny')
+  && !many(resource.extension).some((extension) => extension?.url === RECORDED_BY_GUARDIAN);
 
 /** @type {(entry: Entry) => boolean} */
 export const isOptOut = (entry) => isRestriction(entry) && entry.excluded?.length === 0;
@@ -149,7 +151,7 @@ export const isOptOut = (entry) => isRestriction(entry) && entry.excluded?.lengt
  *
  * @type {(entry: Entry) => boolean}
  */
-export const isRestrictedEntryPermit = (entry) => entry.effect === 'enforced' && !isRestriction(entry) && permittedLevel(entry.resource) !== undefined;
+export const isRestrictedEntryPermit = (entry) => entry.effect === 'enforced' && !entry.refusal && permittedLevel(entry.resource) !== undefined;
 
 /**
  * Returns whether the end of a period has passed. A date without a time is in UTC, and includes its last day.
@@ -171,6 +173,7 @@ export const hasEnded = ({ effect, resource }) => effect !== 'enforced'
 
 /**
  * Returns each Consent of a record once. A copy is left out only if its original is shown and has the same effect.
+ * A derived Consent is left out unless it still restricts sharing after its source has ended.
  *
  * @param {import('./record.js').Record} record
  * @returns {Entry[]}
@@ -179,7 +182,9 @@ export function consentsOf(record) {
   /** @type {Entry[]} */
   const all = record.of('Consent');
   const effects = new Map(all.map((entry) => [`${entry.card}/${entry.id}`, entry.effect]));
+  const refusing = new Set(all.filter((entry) => entry.refusal).map((entry) => `${entry.card}/${entry.id}`));
   return all.filter((entry) => {
+    if (entry.derivedFrom) return entry.refusal !== undefined && !refusing.has(`${entry.card}/${entry.derivedFrom}`);
     const original = many(entry.resource.extension).find((extension) => extension.url === COPY_OF)?.valueString?.split('/').slice(0, 2).join('/');
     const isCopy = effects.has(original) && !original.startsWith(`${entry.card}/`) && !original.includes('/linked-');
     return !isCopy || effects.get(original) !== entry.effect;

@@ -2,7 +2,7 @@
 
 import { consentCards, consentPatients, consentWriter, endButton, mayManageConsents, memberSelect, openConsentDialog, selectableMembers } from './consent-dialog.js';
 import {
-  consentsOf, excludedMembers, hasEnded, isEmergency, isOptOut, isRestrictedEntryPermit, isRestriction, namedGuardians, namedMembers, organizationPermit, permitsMembers, permittedLevel,
+  consentsOf, excludedMembers, hasEnded, isEmergency, isOptOut, isRestrictedEntryPermit, namedGuardians, namedMembers, organizationPermit, permitsMembers, permittedLevel,
 } from './consent-terms.js';
 import { el } from './element.js';
 import { name, source } from './entry.js';
@@ -46,8 +46,8 @@ function give(view, others) {
   });
 }
 
-/** Emergencies, and the restrictions and permits for restricted entries that are in force, are listed in their own parts. */
-const hasOwnPart = (entry) => isEmergency(entry.resource) || isRestriction(entry) || isRestrictedEntryPermit(entry);
+/** Emergencies, and the refusals and permits for restricted entries that apply, are listed in their own parts. */
+const hasOwnPart = (entry) => isEmergency(entry.resource) || entry.refusal !== undefined || isRestrictedEntryPermit(entry);
 
 /** Left out where there is none and none can be given. */
 export function consentPart(view) {

@@ -1,28 +1,14 @@
 // Who the organizations are, and what each may read and write, as they agreed on it.
 
-/** The founders' file and the amendments since, as a service tells them; one that has no such route has none. */
-export const charter = (ask) => Promise.all([
-  ask('/v1/consortium'),
-  ask('/v1/consortium/amendments').then(({ amendments }) => amendments, (problem) => {
-    if (problem.status === 404) return [];
-    throw problem;
-  }),
-]);
+/** Fetches the founders' file and all amendments. */
+export const charter = (ask) => Promise.all([ask('/v1/consortium'), ask('/v1/consortium/amendments').then(({ amendments }) => amendments)]);
 
 export class Consortium {
   constructor(file, amendments) {
     const documents = [file, ...amendments].map((each) => each.document);
     this.document = documents.at(-1);
     /** Whether a Consent can have an effect: docs/how-to/consent.md. */
-    this.enforcesConsent = Boolean(amendments.at(-1)?.forms.includes('consent')) && this.document.organizations.every(({ id }) => this.reads(id, 'consent'));
-    /** Whether patients can exclude organizations and restrict entries. */
-    this.enforcesRestrictions = this.enforcesConsent && amendments.at(-1).forms.includes('restrictions');
-    /** Whether providers may write claims and payments without a billing office. */
-    this.letsProvidersBill = Boolean(amendments.at(-1)?.forms.includes('roles'));
-    /** Whether a paused record accepts the decisions and payments for its earlier claims. */
-    this.settlesWhilePaused = Boolean(amendments.at(-1)?.forms.includes('checks'));
-    /** Whether providers can request prior authorization. */
-    this.acceptsAuthorizations = Boolean(amendments.at(-1)?.forms.includes('authorization'));
+    this.enforcesConsent = this.document.organizations.every(({ id }) => this.reads(id, 'consent'));
     /** Also those that have left: what they wrote stays. */
     this.organizations = new Map(documents.flatMap((document) => document.organizations).map((each) => [each.id, each]));
   }

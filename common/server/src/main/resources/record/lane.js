@@ -46,7 +46,7 @@ export class Lane {
     if (fulfills?.transaction_id !== this.#head || fulfills.output_index !== 0) throw new Error('A transaction of the lane is missing');
     this.#head = id;
     this.length++;
-    if (this.agreement.amendment && batch?.v > FORMAT) throw new Error('The lane has a form that this page does not know');
+    if (!this.agreement.usesOriginalProtocol && batch?.v > FORMAT) throw new Error('The lane has a form that this page does not know');
     const { sealed, changes } = Array.isArray(batch?.changes) ? await read(transaction, this.agreement) : { sealed: [] };
     const right = sealed.length > 0 && await this.#isNext(batch, changes);
     if (sealed.length && batch.amendment) {
@@ -61,7 +61,7 @@ export class Lane {
     return batch.lane === this.number && batch.seq === this.length && canonical(batch.consortium) === canonical(agreement.document.version)
       && batch.v === (numbered || batch.amendment ? FORMAT : 1) && batch.numbers?.length === (numbered ? changes.size : undefined)
       && (batch.amendment ? !changes.size && !batch.refused.length : changes.size > 0)
-      && (agreement.amendment !== undefined || batch.changes.every(({ header }) => header.v === 1))
+      && (!agreement.usesOriginalProtocol || batch.changes.every(({ header }) => header.v === 1))
       && changes.size === batch.changes.length && changes.size <= MOST_CHANGES && new TextEncoder().encode(canonical(batch)).length <= MOST_BYTES
       && (await Promise.all(batch.refused.map((refusal) => agreement.refuses(...refusal)))).every(Boolean);
   }

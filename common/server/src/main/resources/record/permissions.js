@@ -31,19 +31,19 @@ const STAFF = ['Practitioner', 'PractitionerRole'];
 const STAFF_SCOPE = /^(?:cards:|audit:|user\/|system\/)/;
 
 /**
- * Returns whether the token names a user who is neither the patient nor a member of staff.
+ * Returns whether the user has a guardian's limits, because the token shows neither the patient nor a member of staff.
  *
  * @param {Claims} claims
  */
-function namesAnotherPerson(claims) {
+function isAnotherPerson(claims) {
   const { patient, fhirUser, profile } = claims;
   const [, type = '', id] = REFERENCE.exec(String(fhirUser || profile)) ?? [];
-  if (PRIVATE_PERSONS.includes(type)) return patient ? type !== 'Patient' || id !== patient : type !== 'Person';
-  return Boolean(patient && fhirUser) && !STAFF.includes(type) && !scopes(claims).some((scope) => STAFF_SCOPE.test(scope));
+  if (PRIVATE_PERSONS.includes(type)) return type !== 'Patient' || id !== patient;
+  return Boolean(patient) && !STAFF.includes(type) && !scopes(claims).some((scope) => STAFF_SCOPE.test(scope));
 }
 
 /** @type {(claims: Claims) => boolean} */
-export const isGuardian = (claims) => many(claims.guardian_of).length > 0 || namesAnotherPerson(claims);
+export const isGuardian = (claims) => many(claims.guardian_of).length > 0 || isAnotherPerson(claims);
 
 /** @type {(claims: Claims) => boolean} */
 export const isPatientOrGuardian = (claims) => Boolean(claims.patient) || isGuardian(claims);

@@ -51,7 +51,7 @@ export function privacyNotices(view) {
   return [
     LOCK_FLAGS.filter((code) => hasFlag(record, code)).map((code) => el('p', { class: 'alarm warning', role: 'alert' }, words.locks[code](host))),
     hasFlag(record, 'sharing-paused') && pauseNotice(view),
-    hasFlag(record, 'sharing-paused') && consortium.settlesWhilePaused && el('p', { class: 'notice' }, words.pausedExceptPayments),
+    hasFlag(record, 'sharing-paused') && el('p', { class: 'notice' }, words.pausedExceptPayments),
     hasFlag(record, 'entries-withheld')
       && el('p', { class: 'notice warning' }, view.isPatient ? words.entriesWithheldForPatient(host) : words.entriesWithheld),
   ];

@@ -30,8 +30,7 @@ export function readers(reads) {
   return [...rows.values()].sort((one, other) => other.at - one.at);
 }
 
-/** Entries of earlier releases have no action. They are all reads. */
-const isRead = ({ action = 'read' }) => ['read', 'emergency', 'emergency-search'].includes(action);
+const isRead = ({ action }) => ['read', 'emergency', 'emergency-search'].includes(action);
 const isLogRequest = ({ action }) => action === 'log-request';
 const isWrite = (entry) => !isRead(entry) && !isLogRequest(entry);
 

@@ -87,9 +87,9 @@ export function restrictedEntriesPart(view) {
   const { consortium, record } = view;
   const entries = record.entries.filter((/** @type {Entry} */ entry) => confidentiality(entry.resource));
   const permits = consentsOf(record).filter(isRestrictedEntryPermit);
-  const mayPermit = consortium.enforcesRestrictions && !view.isGuardian && mayManageConsents(view) && consentPatients(record).length > 0;
+  const mayPermit = consortium.enforcesConsent && !view.isGuardian && mayManageConsents(view) && consentPatients(record).length > 0;
   return (entries.length + permits.length > 0 || mayPermit) && part(words.restrictedEntries,
-    consortium.enforcesRestrictions && quiet(words.restrictedEntriesHint),
+    consortium.enforcesConsent && quiet(words.restrictedEntriesHint),
     list(entries, (/** @type {Entry} */ entry) => item(entry, view), mayLackEntries(record) ? words.noneShown : words.noRestrictedEntries),
     el('h3', {}, words.restrictedReaders),
     list(permits, (/** @type {Entry} */ entry) => permitRow(entry, view), words.noRestrictedReaders),

@@ -72,7 +72,7 @@ export class Server {
     }
   }
 
-  /** Returns the revision of a card that `ask` returned, or null if the service reports none. */
+  /** Returns the revision of a card that `ask` returned, or null for any other object. */
   revisionOf(card) { return this.#revisions.get(card) ?? null; }
 
   /**

@@ -3,7 +3,7 @@
 import {
   consentCards, consentPatients, consentWriter, consequenceList, endButton, mayManageConsents, memberSelect, openConsentDialog, selectableMembers,
 } from './consent-dialog.js';
-import { consentsOf, excludedMembers, exclusion, isOptOut, isRestriction, OPT_OUT } from './consent-terms.js';
+import { consentsOf, excludedMembers, exclusion, isOptOut, OPT_OUT } from './consent-terms.js';
 import { el } from './element.js';
 import { name, source } from './entry.js';
 import { button, list, part, quiet } from './parts.js';
@@ -31,7 +31,7 @@ function exclusionConsequences({ consortium, record }, organization, { pauses, b
     consequenceList([
       words.exclusionStopsSharing(who),
       words.exclusionBlocksEmergency(who),
-      pauses && consortium.settlesWhilePaused && words.pausedExceptPayments,
+      pauses && words.pausedExceptPayments,
       !pauses && sections !== '' && words.exclusionBlocksSections(who, sections),
       consentCards(record).length > 1 && words.restrictionLinked,
       words.restrictionIsVisible,
@@ -67,7 +67,7 @@ function openOptOutDialog(view) {
     title: words.optOut,
     content: el('div', {}, el('p', { class: 'alarm' }, words.optOutPauses), consequenceList([
       words.optOutLocks,
-      view.consortium.settlesWhilePaused && words.pausedExceptPayments,
+      words.pausedExceptPayments,
       words.optOutBlocksEmergency,
       consentCards(view.record).length > 1 && words.restrictionLinked,
       words.restrictionIsVisible,
@@ -79,20 +79,35 @@ function openOptOutDialog(view) {
 }
 
 /**
- * @param {Entry} entry
+ * Returns the sentences that state what the service applies for a Consent.
+ *
+ * @param {import('./consent-terms.js').Refusal} refusal
+ * @param {View['consortium']} consortium
+ * @returns {string[]}
+ */
+export function refusalEffects({ restrictions, guardians, stricter }, consortium) {
+  const sentences = restrictions.map(({ excluded, from, until }) => {
+    const period = words.period(formatDateTime(from), formatDateTime(until));
+    return excluded.length === 0 ? words.optOutEffect(period) : words.exclusionEffect(consortium.names(excluded), period);
+  });
+  return [...sentences, ...guardians.map(words.guardianRefused), ...stricter ? [words.refusalStricter] : []];
+}
+
+/**
+ * @param {Entry} entry a Consent with a refusal
  * @param {View} view
  */
-function restrictionRow(entry, view) {
-  const until = formatDateTime(entry.resource.provision?.period?.end);
-  if (isOptOut(entry)) {
-    return [name(entry, view, words.optOutHeading), el('div', {}, words.optOutEffect(until)), source(entry, view),
-      endButton(entry, view, words.optOutEnd, words.optOutEndAsk)];
-  }
-  const who = view.consortium.names(entry.excluded);
-  // Reviewers refuse a change with which an organization lifts its own exclusion.
-  const end = entry.excluded?.includes(view.record.organization)
-    ? quiet(words.exclusionEndElsewhere) : endButton(entry, view, words.exclusionEnd, words.exclusionEndAsk(who));
-  return [name(entry, view, words.exclusionOf(who)), el('div', {}, words.exclusionEffect(who, until)), source(entry, view), end];
+function refusalRow(entry, view) {
+  const refusal = /** @type {import('./consent-terms.js').Refusal} */ (entry.refusal);
+  const excluded = [...new Set(refusal.restrictions.flatMap((each) => each.excluded))];
+  const who = [view.consortium.names(excluded), ...refusal.guardians].filter(Boolean).join(', ');
+  const [heading, label, question] = refusal.restrictions.some((each) => each.excluded.length === 0)
+    ? [words.optOutHeading, words.optOutEnd, words.optOutEndAsk] : [words.exclusionOf(who), words.exclusionEnd, words.exclusionEndAsk(who)];
+  // Reviewers refuse a change with which an organization lifts its own exclusion, unless it has published that itself.
+  const published = view.record.of('Consent').find((/** @type {Entry} */ each) => each.card === entry.card && each.derivedFrom === entry.id) ?? entry;
+  const end = excluded.includes(view.record.organization) && published.author !== view.record.organization
+    ? quiet(words.exclusionEndElsewhere) : endButton(entry, view, label, question);
+  return [name(entry, view, heading), ...refusalEffects(refusal, view.consortium).map((text) => el('div', {}, text)), source(entry, view), end];
 }
 
 /**
@@ -102,12 +117,12 @@ function restrictionRow(entry, view) {
  */
 export function sharingPart(view) {
   const { consortium, record } = view;
-  const restrictions = consentsOf(record).filter(isRestriction);
+  const restrictions = consentsOf(record).filter((entry) => entry.refusal);
   const excluded = excludedMembers(record);
-  const mayRestrict = consortium.enforcesRestrictions && mayManageConsents(view) && consentPatients(record).length > 0;
+  const mayRestrict = consortium.enforcesConsent && mayManageConsents(view) && consentPatients(record).length > 0;
   const members = selectableMembers(view, (id) => !excluded.includes(id));
   return (restrictions.length > 0 || mayRestrict) && part(words.sharing,
-    list(restrictions, (/** @type {Entry} */ entry) => restrictionRow(entry, view), words.noRestrictions),
+    list(restrictions, (/** @type {Entry} */ entry) => refusalRow(entry, view), words.noRestrictions),
     mayRestrict && el('p', { class: 'buttons' },
       members.length > 0 && button(words.exclude, () => openExclusionDialog(view, members)),
       !restrictions.some(isOptOut) && button(words.optOut, () => openOptOutDialog(view))));

@@ -253,7 +253,7 @@ function expected(shown, standing, opened, agreement, isPartial = false) {
     if (names.length) touches.forEach(([key]) => lastOpened.delete(key));
     else if (audience || isPartial || (isLocked && author !== organization)) {
       touches.forEach(([key, base]) => lastOpened.set(key, lastOpened.get(key) ?? base));
-      if (!audience || agreement.amendment.withheld !== 'hidden') closed++;
+      if (!audience || agreement.amendment?.withheld !== 'hidden') closed++;
     } else if (isOwed(organization, each, opening.filter((later) => later.at >= at))) latest.set(change, { change, section, author });
     else closed++;
   });

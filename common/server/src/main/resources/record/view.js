@@ -7,6 +7,7 @@ import { isGuardian, isPatientOrGuardian, isScopeLimited } from './permissions.j
  * if another member than `author` first recorded it. An entry that stands for a reconciled line has that `line` and its `reading`.
  *
  * @typedef {{card: string, type: string, id: string, version: string, author: string, at?: number, resource: any, effect?: string, excluded?: string[],
+ *   refusal?: import('./consent-terms.js').Refusal, derivedFrom?: string,
  *   firstAuthor?: string, restricted?: string, line?: import('./reconcile/line.js').Line, reading?: import('./reading/reading.js').Reading}} Entry
  */
 

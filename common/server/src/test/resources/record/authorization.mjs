@@ -37,9 +37,9 @@ function card(resources, more = {}) {
   return { card: 'k', organization: 'hospital', parties: Object.keys(ROLES), flags: [], sections: { billing: { entries, unconfirmed: [] } }, ...more };
 }
 
-function viewOf(cards, { forms = ['roles', 'authorization'], claims = {} } = {}) {
+function viewOf(cards, { claims = {} } = {}) {
   const document = { organizations: Object.entries(ROLES).map(([id, role]) => ({ id, roles: [role] })), sections: { billing: { writers: ['billing'] } } };
-  return { record: new Record(cards), consortium: new Consortium({ document }, [{ document, forms }]), claims };
+  return { record: new Record(cards), consortium: new Consortium({ document }, []), claims };
 }
 
 const invalidFields = (errors) => Object.keys(errors).filter((name) => errors[name]);
@@ -127,7 +127,6 @@ test('only staff who can write to the card get their own side’s actions', () =
   assert.deepEqual(Object.keys(ROLES).map((organization) => offered('open', { organization })), [[true, 'update', 'cancel'], [true], [false, 'decide'], [false]]);
   assert.deepEqual([offered('denied'), offered('denied', { organization: 'insurer' }), offered('canceled', { organization: 'insurer' })], [[true], [false, 'changeDecision'], [false]]);
   assert.deepEqual([offered('open', { flags: [{ code: 'sharing-paused' }] }), offered('open', {}, { claims: { patient: 'p' } })], [[false], [false]]);
-  assert.equal(mayRequest(viewOf([card([PATIENT])], { forms: ['roles'] })), false);
 });
 
 test('a decision gives the number only to approved items, and omits unchanged ones', () => {

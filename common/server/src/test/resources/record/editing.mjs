@@ -44,16 +44,15 @@ test('no entry can be added to a paused, locked or erased card, or without the p
   assert.equal(targetOf([card('a')], { scope: 'user/*.cruds' }), 'patient-a');
 });
 
-test('a paused card accepts payments once the consortium has enabled that', () => {
-  const accepts = (codes, settlesWhilePaused, { parties, scope = 'cards:read cards:write' } = {}) => acceptsSettlements(
-    { claims: { scope }, record: new Record([card('a', { flags: codes, parties })]), consortium: { settlesWhilePaused } }, 'a');
+test('a paused card accepts payments', () => {
+  const accepts = (codes, { parties, scope = 'cards:read cards:write' } = {}) => acceptsSettlements(
+    { claims: { scope }, record: new Record([card('a', { flags: codes, parties })]) }, 'a');
   const optedOut = ['sharing-paused', 'opted-out'];
-  assert.equal(accepts([], false), true);
-  assert.equal(accepts(optedOut, true), true);
-  assert.equal(accepts(optedOut, false), false);
-  assert.equal(accepts(optedOut, true, { scope: 'cards:read' }), false);
-  assert.equal(accepts(optedOut, true, { parties: ['other'] }), false);
-  assert.equal(accepts(['emergency-ended'], true), false);
+  assert.equal(accepts([]), true);
+  assert.equal(accepts(optedOut), true);
+  assert.equal(accepts(optedOut, { scope: 'cards:read' }), false);
+  assert.equal(accepts(optedOut, { parties: ['other'] }), false);
+  assert.equal(accepts(['emergency-ended']), false);
 });
 
 test('a number that could be read in two ways is rejected', () => {

@@ -14,11 +14,11 @@ const shownTo = (organization, readable) => ({
 });
 const shown = shownTo('insurer', false);
 
-/** A service with this lane; `amendments` is null if it has no such route. */
+/** A service with this lane. */
 const service = (lane, { amendments = told.amendments, changes = changesOf(lane), asked = [] } = {}) => async (path) => {
   asked.push(path);
   if (path === '/v1/consortium') return told.consortium;
-  if (path === '/v1/consortium/amendments') return amendments ? { amendments } : Promise.reject(Object.assign(new Error(path), { status: 404 }));
+  if (path === '/v1/consortium/amendments') return { amendments };
   return path.endsWith(card) ? shown : { changes, transactions: lane.transactions };
 };
 const honest = service(told.honest);
@@ -26,7 +26,7 @@ const all = changesOf(told.honest);
 
 // Amendments are judged by the founders' file, not believed.
 assert.equal((await fingerprints(honest))[2], told.fingerprint);
-assert.equal((await fingerprints(service(told.honest, { amendments: null }))).length, 1);
+assert.equal((await fingerprints(service(told.honest, { amendments: [] }))).length, 1);
 await assert.rejects(fingerprints(service(told.honest, { amendments: told.amendments.slice(1) })), /did not agree on version 2/);
 const [first] = told.amendments;
 await assert.rejects(fingerprints(service(told.honest, { amendments: [{ ...first, signatures: first.signatures.slice(1) }] })), /did not agree/);
@@ -44,7 +44,7 @@ assert.deepEqual(['hospital-b', 'pharmacy'].map((id) => [consortium.organization
 // Each change is judged by the version of its batch.
 const signedSteps = async ({ change }, ask) => (await verify(card, { version: change }, ask)).slice(1).filter((step) => step.who.length).length;
 for (const change of all) assert.equal(await signedSteps(change, honest), 3);
-const unamended = service(told.honest, { amendments: null });
+const unamended = service(told.honest, { amendments: [] });
 assert.deepEqual([await signedSteps(all[0], unamended), await signedSteps(all[5], unamended)], [3, 0]);
 
 // Numbers show a gap or a missing beginning with one request, and not that the end is cut off.

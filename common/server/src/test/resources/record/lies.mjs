@@ -29,7 +29,7 @@ const check = async (entry, ask) => {
 };
 
 const { checked: all, missing: byNumbers } = await verifyAll(shown, entries, honest);
-assert.equal(byNumbers, undefined);
+assert.deepEqual({ ...byNumbers, head: '' }, { hidden: [], newer: [], closed: 0, gaps: 0, wrong: [], faults: [], head: '' });
 assert.equal(all.length, 3);
 assert.deepEqual(all.map(({ steps }) => failed(steps)), ['', '', '']);
 assert.deepEqual((await verify(card, dose, honest)).map((step) => step.who.length > 0), [false, true, true, true]);

@@ -1,7 +1,7 @@
 // Tests the page's modules for permissions, restrictions and emergencies without a browser.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { confidentiality, excludedMembers, isOptOut, isPatientsOwnDenial, isRestrictedEntryPermit } from './consent-terms.js';
+import { confidentiality, consentsOf, excludedMembers, isOptOut, isPatientsOwnDenial, isRestrictedEntryPermit } from './consent-terms.js';
 import { Consortium } from './consortium.js';
 import { mergeEmergencies } from './emergency-history.js';
 import { lacks } from './emergency.js';
@@ -9,6 +9,7 @@ import { forecastExclusion } from './exclusion-forecast.js';
 import { isGuardian, isScopeLimited, mayCorrect, mayRead, mayWriteConsents } from './permissions.js';
 import { ProofDisclosureTracker } from './proof-disclosure.js';
 import { Record } from './record.js';
+import { refusalEffects } from './sharing.js';
 import { oncePerView } from './view.js';
 
 const ROLES = { a: 'medical', b: 'medical', c: 'medical', office: 'billing', insurer: 'insurance' };
@@ -72,15 +73,31 @@ test('a receptionist is offered neither medical entries, corrections nor consent
 
 test('a user who is neither the patient nor staff is a guardian', () => {
   const users = ['Patient/p1', 'https://ehr.example/Practitioner/7/_history/1', undefined, 'Patient/p2', 'RelatedPerson/p1', 'nonsense'];
-  assert.deepEqual(users.map((fhirUser) => isGuardian({ patient: 'p1', fhirUser })), [false, false, false, true, true, true]);
-  assert.deepEqual(['RelatedPerson/7', 'Person/7', 'Device/7'].map((fhirUser) => isGuardian({ fhirUser })), [true, false, false]);
+  assert.deepEqual(users.map((fhirUser) => isGuardian({ patient: 'p1', fhirUser })), [false, false, true, true, true, true]);
+  assert.deepEqual(['RelatedPerson/7', 'Person/7', 'Device/7'].map((fhirUser) => isGuardian({ fhirUser })), [true, true, false]);
   assert.deepEqual(['Person/7', 'Device/7'].map((fhirUser) => isGuardian({ patient: 'p1', fhirUser, scope: 'user/*.rs' })), [true, false]);
 });
 
 test('a denial belongs to the patient unless a guardian has recorded it', () => {
   const denial = { provision: { type: 'deny' } };
   const marked = { ...denial, extension: [{ url: 'https://countersign.health/recorded-by-guardian' }] };
-  assert.deepEqual([denial, marked, { provision: { type: 'permit' } }].map(isPatientsOwnDenial), [true, false, false]);
+  assert.deepEqual([denial, marked, { provision: { type: 'permit' } }].map((resource) => isPatientsOwnDenial({ resource })), [true, false, false]);
+  assert.equal(isPatientsOwnDenial({ refusal: {}, resource: { provision: { type: 'permit', provision: [denial.provision] } } }), true);
+});
+
+test('a refusal is described by what the service applies', () => {
+  const restrictions = [{ excluded: ['b'] }, { excluded: [], from: '2031-06-15T12:00:00Z', until: '2032-06-15T12:00:00Z' }];
+  const [exclusion, optOut, guardian, stricter] = refusalEffects({ restrictions, guardians: ['father'], stricter: true }, consortium);
+  assert.equal(exclusion, 'b gets no new entries and no emergency access.');
+  assert.match(optOut, /^This record is not shared with any organization from .*2031.* until .*2032/);
+  assert.equal(guardian, 'The guardian father cannot read this record.');
+  assert.match(stricter, /^This is stricter/);
+});
+
+test('a derived Consent is shown only if it outlasts its source', () => {
+  const resource = { resourceType: 'Consent' };
+  const shown = (source, derived) => consentsOf(record([{ id: 's', resource, ...source }, { id: 'd', derivedFrom: 's', resource, ...derived }])).map((each) => each.id);
+  assert.deepEqual([shown({ refusal: {} }, { refusal: {} }), shown({}, {}), shown({}, { refusal: {} })], [['s'], ['s'], ['s', 'd']]);
 });
 
 test('the highest confidentiality label counts, and only in its own code system', () => {

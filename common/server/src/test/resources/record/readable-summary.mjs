@@ -109,7 +109,7 @@ test('an entry without a label is left out if its change is restricted', async (
 });
 
 test('a patient and a guardian get the entries that the service returns to them', async () => {
-  for (const claims of [{ patient: 'p', scope: 'patient/*.rs' }, { guardian_of: [{ patient: 'p' }], scope: 'patient/*.rs' }]) {
+  for (const claims of [{ patient: 'p', fhirUser: 'Patient/p', scope: 'patient/*.rs' }, { guardian_of: [{ patient: 'p' }], scope: 'patient/*.rs' }]) {
     const html = await summary([allergy('Latex')], { claims });
     assert.match(sectionOf(html, 'Allergies'), /Latex/);
     assert.doesNotMatch(html, /restricted|class="notice"/i);

@@ -22,8 +22,8 @@ const patientsSharedWith = (payer, view) => writablePatients(view)
 /** @param {View} view */
 export function mayRequest(view) {
   const { consortium, record: { organization } } = view;
-  const writesClaims = consortium.writes(organization, 'billing') || (consortium.letsProvidersBill && consortium.hasRole(organization, 'medical'));
-  return consortium.acceptsAuthorizations && writesClaims && payersOf(view).length > 0;
+  const writesClaims = consortium.writes(organization, 'billing') || consortium.hasRole(organization, 'medical');
+  return writesClaims && payersOf(view).length > 0;
 }
 
 /** @type {(view: View) => Entry[]} */

@@ -29,7 +29,7 @@ function mayWork({ stored }, view) {
   const visits = many(stored.resource.item).flatMap((item) => many(item.encounter)).map((reference) => record.target(stored, reference));
   const isOwn = [stored, ...visits].some((entry) => entry?.author === record.organization);
   if (consortium.writes(record.organization, 'billing')) return isOwn || acceptsEntries(view, stored.card);
-  return isOwn && consortium.letsProvidersBill && consortium.hasRole(record.organization, 'medical');
+  return isOwn && consortium.hasRole(record.organization, 'medical');
 }
 
 /**

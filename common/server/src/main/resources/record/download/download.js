@@ -41,7 +41,7 @@ export function downloadPart(view) {
     view.record.reads('medical') && [
       el('h3', {}, words.summary),
       // A guardian must not be led to wonder about restricted entries. The server includes only those that were shared.
-      view.consortium.enforcesRestrictions && !view.isGuardian && el('label', {}, restricted, words.withRestricted),
+      view.consortium.enforcesConsent && !view.isGuardian && el('label', {}, restricted, words.withRestricted),
       el('p', {}, words.readableHint),
       el('div', {}, action(words.downloadReadable, 'readable', false)),
       el('p', {}, words.summaryHint),

@@ -78,14 +78,13 @@ export class LiveUpdater {
 }
 
 /**
- * Waits for a limited time for a change to one of the record's cards. A replica of an earlier release reports no
- * revision, and its cards are skipped.
+ * Waits for a limited time for a change to one of the record's cards.
  *
  * @param {View} view
  */
 async function hasChanged({ server, record, signal }) {
   /** @type {{card: string}[]} */
-  const cards = record.cards.filter((/** @type {object} */ card) => server.revisionOf(card));
+  const cards = record.cards;
   for (const card of cards) {
     const wait = card === cards[0] ? (cards.length > 1 ? LINKED_WAIT_SECONDS : WAIT_SECONDS) : 0;
     const path = `/v1/cards/${card.card}/changed?since=${server.revisionOf(card)}`;

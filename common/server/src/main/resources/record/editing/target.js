@@ -22,8 +22,8 @@ export const acceptsEntries = ({ claims, record }, card) => mayCorrect(claims) &
  *
  * @type {(view: View, card: string) => boolean}
  */
-export const acceptsSettlements = (view, card) => acceptsEntries(view, card) || (view.consortium.settlesWhilePaused
-  && mayCorrect(view.claims) && view.record.isOwn(card) && view.record.cardsWithFlag('sharing-paused').includes(card));
+export const acceptsSettlements = (view, card) => acceptsEntries(view, card)
+  || (mayCorrect(view.claims) && view.record.isOwn(card) && view.record.cardsWithFlag('sharing-paused').includes(card));
 
 /** @type {(view: View, card: string) => boolean} */
 export const mayWrite = (view, card) => view.consortium.writes(view.record.organization, 'medical') && acceptsEntries(view, card);

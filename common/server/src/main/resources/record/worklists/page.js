@@ -30,7 +30,6 @@ import { words } from './words.js';
  * @property {'cards:read' | 'audit:read'} scope the scope that the list's route requires
  * @property {string[]} sections the sections that the organization must be able to read
  * @property {string[]} [roles] the organization must have one of these roles
- * @property {(consortium: Context['consortium']) => boolean} [isEnabled] returns whether the list's protocol feature is enabled
  * @property {(context: Context) => unknown} render
  */
 
@@ -44,8 +43,8 @@ const duplicatesList = (context) => new PagedList({
   empty: shared.noPairs,
 }).element;
 
-/** @type {Pick<WorkList, 'scope' | 'sections' | 'isEnabled'>} */
-const AUTHORIZATIONS = { scope: 'cards:read', sections: ['billing', 'insurance'], isEnabled: (consortium) => consortium.acceptsAuthorizations };
+/** @type {Pick<WorkList, 'scope' | 'sections'>} */
+const AUTHORIZATIONS = { scope: 'cards:read', sections: ['billing', 'insurance'] };
 
 /** @type {WorkList[]} */
 const LISTS = [
@@ -63,8 +62,7 @@ const LISTS = [
 ];
 
 /** @type {(list: WorkList, context: Context) => string | null} */
-function whyUnavailable({ scope, sections, roles, isEnabled }, { claims, consortium, organization }) {
-  if (isEnabled?.(consortium) === false) return words.notEnabled;
+function whyUnavailable({ scope, sections, roles }, { claims, consortium, organization }) {
   if (!sections.every((section) => consortium.reads(organization, section))) return words.notForOrganization;
   if (roles && !roles.some((role) => consortium.hasRole(organization, role))) return words.notForRole;
   return mayUse(claims, scope) ? null : words.needsScope(scope);

@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
 import java.util.Set;
 
 /**
@@ -19,6 +20,7 @@ import java.util.Set;
  *     them in {@code bases}.
  */
 public record Problem(int status, String code, String detail, boolean retryable, JsonObject json) {
+    private static final String AMENDMENT_MISSING = "amendment-missing";
     private static final Set<Integer> TRANSIENT_STATUSES = Set.of(429, 502, 503, 504);
     private static final Set<Integer> REDIRECT_STATUSES = Set.of(301, 302, 303, 307, 308);
 
@@ -42,6 +44,12 @@ public record Problem(int status, String code, String detail, boolean retryable,
     }
 
     static Problem of(int status, JsonObject json) {
+        // An OperationOutcome has no field 'retryable', and this 503 lasts until people have signed an amendment.
+        if (JsonPointer.from("/issue/0").queryJson(json) instanceof JsonObject issue
+                && AMENDMENT_MISSING.equals(
+                        JsonPointer.from("/details/coding/0/code").queryJson(issue))) {
+            return new Problem(status, AMENDMENT_MISSING, issue.getString("diagnostics", ""), false, json);
+        }
         return new Problem(
                 status,
                 json.getString("code", String.valueOf(status)),

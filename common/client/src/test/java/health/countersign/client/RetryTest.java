@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,6 +22,20 @@ class RetryTest {
     @AfterEach
     void close() {
         vertx.close().await();
+    }
+
+    @Test
+    void fhirWriteThatNeedsAnAmendmentIsNotRetryable() {
+        String outcome = """
+                {"issue": [{"details": {"coding": [{"code": "%s"}]}, "diagnostics": "Amend."}]}""";
+
+        Problem refused = Problem.of(503, Buffer.buffer(outcome.formatted("amendment-missing")));
+
+        assertThat(refused.retryable()).isFalse();
+        assertThat(refused).hasToString("503 amendment-missing: Amend.");
+        assertThat(Problem.of(503, Buffer.buffer(outcome.formatted("unavailable")))
+                        .retryable())
+                .isTrue();
     }
 
     @Test

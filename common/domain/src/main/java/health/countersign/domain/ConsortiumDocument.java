@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
  * @param ledger the name of the ledger's chain
  * @param partners for each member, the organizations with which it shares its new cards, in ascending order. If the map
  *     is empty, new cards are shared with all members
+ * @param features the names of the {@link ProtocolFeature}s that the founders enabled, in ascending order. Empty in
+ *     later versions, whose {@link Amendment} lists the features, and if a release before 0.6.0 founded the consortium
  */
 public record ConsortiumDocument(
         ConsortiumVersion version,
@@ -34,9 +36,11 @@ public record ConsortiumDocument(
         Map<Section, SectionAccessRules> sections,
         EndorsementPolicy sealPolicy,
         String ledger,
-        Map<OrganizationId, List<OrganizationId>> partners) {
+        Map<OrganizationId, List<OrganizationId>> partners,
+        List<String> features) {
 
     private static final String PARTNERS = "partners";
+    private static final String FEATURES = "forms";
 
     public ConsortiumDocument {
         organizations = List.copyOf(organizations);
@@ -53,6 +57,30 @@ public record ConsortiumDocument(
         requireDistinctKeys(organizations);
         requireSatisfiable(organizations, sections, sealPolicy);
         partners = validatePartners(organizations, partners);
+        features = JsonTrees.ascending(features, FEATURES);
+        if (previous.isPresent() && !features.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "only version 1 of the consortium document can list protocol features ('forms')");
+        }
+    }
+
+    /** Creates a document that lists no protocol features, such as the document of an amendment. */
+    public ConsortiumDocument(
+            ConsortiumVersion version,
+            Optional<Digest> previous,
+            int lanes,
+            List<Organization> organizations,
+            Map<Section, SectionAccessRules> sections,
+            EndorsementPolicy sealPolicy,
+            String ledger,
+            Map<OrganizationId, List<OrganizationId>> partners) {
+        this(version, previous, lanes, organizations, sections, sealPolicy, ledger, partners, List.of());
+    }
+
+    /** Returns a copy of a founding document that enables exactly the given protocol features. */
+    public ConsortiumDocument withFeatures(List<String> names) {
+        return new ConsortiumDocument(
+                version, previous, lanes, organizations, sections, sealPolicy, ledger, partners, names);
     }
 
     public Optional<Organization> organization(OrganizationId id) {
@@ -203,7 +231,7 @@ public record ConsortiumDocument(
         new TreeMap<>(sections).forEach((section, of) -> terms.put(section.wire(), of.tree()));
         Map<String, Object> tree = JsonTrees.object(
                 "v",
-                partners.isEmpty() ? 1L : 2L,
+                format(!partners.isEmpty(), !features.isEmpty()),
                 "version",
                 version.tree(),
                 "previous",
@@ -224,13 +252,27 @@ public record ConsortiumDocument(
                     (member, others) -> lists.put(member.value(), JsonTrees.list(others, OrganizationId::value)));
             tree.put(PARTNERS, lists);
         }
+        if (!features.isEmpty()) {
+            tree.put(FEATURES, List.<Object>copyOf(features));
+        }
         return tree;
     }
 
-    /** Parses a document strictly. */
+    private static long format(boolean hasPartners, boolean hasFeatures) {
+        if (hasFeatures) {
+            return 3;
+        }
+        return hasPartners ? 2 : 1;
+    }
+
+    /**
+     * Parses a document strictly.
+     *
+     * @throws MalformedException if the document is malformed, or enables a feature that this release does not support
+     */
     public static ConsortiumDocument of(Object tree) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
-        fields.constant("v", fields.has(PARTNERS) ? 2L : 1L);
+        fields.constant("v", format(fields.has(PARTNERS), fields.has(FEATURES)));
         ConsortiumDocument document = new ConsortiumDocument(
                 fields.object("version", ConsortiumVersion::of),
                 fields.optional("previous", Digest::new),
@@ -239,12 +281,25 @@ public record ConsortiumDocument(
                 fields.object("sections", ConsortiumDocument::sections),
                 fields.value("seal", PolicyParser::parse),
                 fields.string("ledger"),
-                fields.optionalObject(PARTNERS, ConsortiumDocument::partners).orElse(Map.of()));
+                fields.optionalObject(PARTNERS, ConsortiumDocument::partners).orElse(Map.of()),
+                fields.has(FEATURES) ? supportedFeatures(fields) : List.of());
         if (fields.has(PARTNERS) && document.partners().isEmpty()) {
             throw fields.malformed(PARTNERS, "'partners' must not be empty");
         }
         fields.end();
         return document;
+    }
+
+    private static List<String> supportedFeatures(StrictObjectReader fields) {
+        List<String> names = fields.values(FEATURES, name -> name);
+        if (names.isEmpty()) {
+            throw fields.malformed(FEATURES, "'forms' must not be empty");
+        }
+        if (!ProtocolFeature.supportedNames().containsAll(names)) {
+            throw fields.malformed(
+                    FEATURES, "the consortium uses a protocol feature that this release does not support; upgrade it");
+        }
+        return names;
     }
 
     /**

@@ -101,7 +101,22 @@ public final class Epoch {
 
     /** Returns the names of the enabled protocol features. */
     public List<String> features() {
-        return amendment.map(Amendment::features).orElse(List.of());
+        return amendment.map(Amendment::features).orElse(document.features());
+    }
+
+    /** Returns the names of the protocol features that this release supports but that are not enabled. */
+    public List<String> missingFeatures() {
+        return ProtocolFeature.supportedNames().stream()
+                .filter(name -> !features().contains(name))
+                .toList();
+    }
+
+    /**
+     * Returns whether the consortium was founded without protocol features and has not been amended. Releases before
+     * 0.6.0 founded every consortium that way. Stricter rules apply to its batches and to its first amendment.
+     */
+    public boolean usesOriginalProtocol() {
+        return amendment.isEmpty() && document.features().isEmpty();
     }
 
     public boolean allows(ProtocolFeature feature) {

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * An optional feature that version 1 of the protocol does not have. Members are allowed to use a feature once they have
- * enabled it in an {@link Amendment} to the consortium document.
+ * A feature that the original protocol does not have. A new consortium enables all features in its founding document.
+ * An existing consortium enables further features with an {@link Amendment}.
  */
 public enum ProtocolFeature {
     /** Allows a card's resources to refer to files that are stored outside Kafka. */
@@ -20,7 +20,7 @@ public enum ProtocolFeature {
     CHECKS,
     /**
      * Allows authors to compress a large change before they encrypt it. Members also store the entries of such a change
-     * in a compressed form, which a release without this feature cannot read.
+     * in a compressed form.
      */
     COMPRESSION,
     /**

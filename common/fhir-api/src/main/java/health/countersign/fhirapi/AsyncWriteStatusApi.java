@@ -60,7 +60,7 @@ record AsyncWriteStatusApi(
      */
     private static void requireVisible(SqlSession session, Caller caller, ChangeId change) {
         Optional<Set<CardId>> own = Optional.of(caller.patients())
-                .filter(patients -> (caller.isGuardian() || !patients.isEmpty()) && !hasStaffScope(caller))
+                .filter(patients -> !hasStaffScope(caller))
                 .map(new LinkedCardFinder(session)::ofPatients);
         if (own.isPresent()
                 && new ProposalTable(session)

@@ -3,11 +3,11 @@ package health.countersign.fhirapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.BinaryLookup.Binary;
 import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.WriteGate;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScopeOperation;
@@ -29,14 +29,6 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
 
     /** Returns the reason why this service accepts no files, or empty if it accepts them. */
     Optional<Problem> unavailableReason() {
-        if (!self.epoch().allows(ProtocolFeature.ATTACHMENTS)) {
-            return Optional.of(Problem.of(
-                    422,
-                    "amendment-missing",
-                    "Protocol feature not enabled",
-                    "Attachments are not enabled yet. The consortium's members must sign an amendment to enable"
-                            + " them. Until then, a resource is limited to about 500 kB."));
-        }
         return files.hasStorage()
                 ? Optional.empty()
                 : Optional.of(Problem.of(
@@ -52,6 +44,7 @@ record BinaryUploadService(LocalMember self, StoreExecutor store, AttachmentFile
         if (caller.access(SmartScopeOperation.CREATE, BinaryLookup.TYPE) == FhirPermissionExtent.NONE) {
             throw Problems.forbidden("The token has no scope to write this resource type.");
         }
+        WriteGate.require(self, self.epoch());
         unavailableReason().ifPresent(problem -> {
             throw problem.exception();
         });

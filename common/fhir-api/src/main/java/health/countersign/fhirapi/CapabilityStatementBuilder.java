@@ -3,7 +3,6 @@ package health.countersign.fhirapi;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.fhir.search.SearchParamType;
 import health.countersign.fhir.search.SearchParameter;
@@ -213,9 +212,7 @@ record CapabilityStatementBuilder(LocalMember self, FhirSettings settings) {
         if (self.reads(section)) {
             interactions.addAll(READ_INTERACTIONS);
         }
-        boolean goesToDirectory = self.epoch().allows(ProtocolFeature.DIRECTORY)
-                && DirectoryContentPolicy.allowsType(type)
-                && self.reads(section);
+        boolean goesToDirectory = DirectoryContentPolicy.allowsType(type) && self.reads(section);
         if (goesToDirectory
                 || (new LimitedWriterCheck(self.epoch(), self.id()).mayWrite(type)
                         && !BUNDLE_ONLY_TYPES.contains(type))) {
@@ -266,7 +263,7 @@ record CapabilityStatementBuilder(LocalMember self, FhirSettings settings) {
             operation(operations, type, "lastn");
         } else if (type.equals("CoverageEligibilityRequest")) {
             operation(operations, type, "submit");
-        } else if (type.equals("Claim") && self.epoch().allows(ProtocolFeature.AUTHORIZATION)) {
+        } else if (type.equals("Claim")) {
             if (interactions(type).containsAll(WRITE_INTERACTIONS)) {
                 operations.addObject().put("name", "submit").put("definition", PAS_OPERATIONS + "Claim-submit");
             }

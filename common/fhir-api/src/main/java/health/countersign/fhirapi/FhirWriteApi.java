@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.BundlePlan;
 import health.countersign.fhirapi.plan.BundlePlanner;
 import health.countersign.fhirapi.plan.BundleRequest;
@@ -116,6 +115,7 @@ record FhirWriteApi(
                         identify(context, sender),
                         sender.cancellation(),
                         onPlanned -> store.compute(parser)
+                                .compose(this::admit)
                                 .compose(this::applyPatches)
                                 .compose(request -> execute(request, onPlanned)))
                 .compose(this::storeOriginal)
@@ -127,6 +127,13 @@ record FhirWriteApi(
                 .compose(result -> auditReads(result).compose(v -> respond(context, result)))
                 .recover(failure -> FhirResponseBuilder.sendFailure(context, failure))
                 .onFailure(context::fail);
+    }
+
+    /** A Bundle that only reads is served even if writes are refused. */
+    private Future<BundleRequest> admit(BundleRequest bundle) {
+        return bundle.entries().stream().allMatch(Entry::isRead)
+                ? Future.succeededFuture(bundle)
+                : writer.admit().map(bundle);
     }
 
     private Future<Void> respond(RoutingContext context, WriteResult result) {
@@ -345,9 +352,7 @@ record FhirWriteApi(
                 new WriteResponseFilter(result.bundle().sender().caller());
         Entry request = result.bundle().entries().get(index);
         ObjectNode response = filter.apply(request, result.responses().get(index));
-        return InheritedLabelWarningWriter.appliesTo(result.plan(), index)
-                        && filter.mayRead(request.type())
-                        && writer.supports(ProtocolFeature.RESTRICTIONS)
+        return InheritedLabelWarningWriter.appliesTo(result.plan(), index) && filter.mayRead(request.type())
                 ? InheritedLabelWarningWriter.add(result.plan(), index, response)
                 : response;
     }

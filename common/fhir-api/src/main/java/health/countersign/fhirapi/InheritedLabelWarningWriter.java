@@ -12,6 +12,7 @@ import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.member.label.LabelNotice;
 import health.countersign.member.repeat.LabelInheritance;
 import health.countersign.platform.http.ApiResponse;
+import health.countersign.rules.resource.ConsentRefusal;
 import health.countersign.rules.resource.SecurityLabels;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 final class InheritedLabelWarningWriter {
     private static final Set<String> CODES = Set.of(LabelInheritance.CODE, LabelInheritance.ORIGINAL_CODE);
 
-    private static final Set<String> CLAIM_CODES = Set.of("claim-confidential", "claim-not-confidential");
+    private static final String CLAIM_CODE = "claim-confidential";
 
     private InheritedLabelWarningWriter() {}
 
@@ -62,14 +63,15 @@ final class InheritedLabelWarningWriter {
                         issue -> warn(to, code(issue), issue.path("diagnostics").asText()));
     }
 
-    /** Builds the HTTP response for a single resource that has any warnings about labels. They go into a header. */
+    /** Builds the HTTP response for a single resource with warnings about labels or refusals, in a header. */
     static Optional<ApiResponse> single(ObjectNode entry, boolean minimal, boolean outcomeWanted) {
         String header = entry.at("/response/outcome/issue")
                 .valueStream()
                 .filter(issue -> issue.path("severity").asText().equals("warning"))
                 .filter(issue -> CODES.contains(code(issue))
                         || code(issue).startsWith(LabelNotice.CODE_PREFIX)
-                        || CLAIM_CODES.contains(code(issue)))
+                        || code(issue).startsWith(ConsentRefusal.CODE_PREFIX)
+                        || code(issue).equals(CLAIM_CODE))
                 .map(issue -> LabelNotice.headerValue(
                         code(issue), issue.path("diagnostics").asText()))
                 .collect(Collectors.joining(", "));

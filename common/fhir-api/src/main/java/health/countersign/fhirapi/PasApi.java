@@ -63,7 +63,11 @@ final class PasApi {
         requireReadScopes(sender.caller());
         send(
                 context,
-                parse(context)
+                member.pipeline()
+                        .submitter()
+                        .gate()
+                        .admit()
+                        .compose(v -> parse(context))
                         .compose(bundle -> submissions.submit(sender, bundle, now + wait))
                         .compose(submitted -> audit(context, "Claim/$submit", submitted.response())
                                 .map(body ->

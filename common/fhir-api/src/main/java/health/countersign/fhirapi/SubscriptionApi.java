@@ -3,7 +3,6 @@ package health.countersign.fhirapi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.fhirapi.response.FhirResponseBuilder;
-import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.GatewayClient;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -59,7 +58,6 @@ record SubscriptionApi(FhirCallerAndParameterParser requests, GatewayClient gate
         (hasBody ? body(context) : Future.succeededFuture(Buffer.buffer()))
                 .compose(body -> gateway.send(method, target, headers, body))
                 .recover(failure -> Future.failedFuture(explainMissingGateway(failure)))
-                .map(SubscriptionApi::requireSupport)
                 .compose(response -> FhirResponseBuilder.send(context, response))
                 .onFailure(context::fail);
     }
@@ -114,15 +112,6 @@ record SubscriptionApi(FhirCallerAndParameterParser requests, GatewayClient gate
                 ? notImplemented(
                         "Subscriptions need a gateway. " + known.problem().detail())
                 : failure;
-    }
-
-    /** A gateway with subscriptions reports an unknown id as an OperationOutcome. An older one knows no such route. */
-    private static ApiResponse requireSupport(ApiResponse response) {
-        if (response.status() == 404
-                && !response.headers().getOrDefault("content-type", "").contains("fhir+json")) {
-            throw notImplemented("The organization's gateway does not support subscriptions. Upgrade the gateway.");
-        }
-        return response;
     }
 
     private static ProblemException notImplemented(String detail) {

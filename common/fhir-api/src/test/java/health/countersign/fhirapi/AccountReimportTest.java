@@ -60,7 +60,6 @@ class AccountReimportTest {
     @BeforeEach
     void billAndPay(@TempDir Path directory) throws Exception {
         server = new BundleTestDriver(directory);
-        server.consortium().amend(members -> members);
         send("hospital-a", resource -> {}, """
                 {"resourceType":"Patient","id":"p1","name":[{"family":"Rivera"}],"birthDate":"1980-01-01"}""");
         card = server.consortium()

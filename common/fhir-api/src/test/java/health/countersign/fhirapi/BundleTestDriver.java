@@ -162,7 +162,7 @@ public final class BundleTestDriver implements AutoCloseable {
         }
         boolean byPayer =
                 new PayerAudience(consortium.member(organization).self().epoch()).isEnforced();
-        ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, byPayer), true)
+        ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(byPayer), true)
                 .forEach(group -> {
                     String outcome = write(
                             organization,

@@ -104,7 +104,7 @@ class CapabilityStatementBuilderTest {
                 Optional.of(URI.create("https://login.example.org/authorize")),
                 Set.of(),
                 Optional.empty(),
-                "",
+                Optional.empty(),
                 Optional.empty(),
                 Duration.ZERO);
         return statement(

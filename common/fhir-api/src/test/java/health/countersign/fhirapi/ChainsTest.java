@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.CardId;
+import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
 import health.countersign.fhirapi.search.SearchQuery;
@@ -12,6 +13,7 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.platform.auth.Caller;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.Content;
+import health.countersign.store.entry.FhirIdAndSearchIndex;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -172,6 +174,54 @@ class ChainsTest {
         assertThat(read(A, ALL, "Procedure?patient.identifier=n-bob").cards()).containsExactly(bob);
         assertThat(found.cards()).containsExactly(ana);
         assertThat(found.auditText()).isEqualTo("search Patient by Observation");
+    }
+
+    @Test
+    void auditsReturnedAndDecidingCardsOfChainOverManyCards() {
+        CardId referenced = consortium.openCard(A, person("mum"));
+        consortium.write(A, InMemoryConsortium.change(referenced, visit("mum", "IMP")));
+        CardId returned = consortium.openCard(A, person("kid"));
+        consortium.write(
+                A, InMemoryConsortium.change(returned, InMemoryConsortium.entry("Encounter", "born", """
+            "status":"finished","class":{"code":"SS"},"partOf":{"reference":"Encounter/%s"}\
+            """.formatted(
+                                FhirIdAndSearchIndex.globalId(referenced, "Encounter", "visit-mum")))));
+        for (int i = 0; i < 100; i++) {
+            CardId other = consortium.openCard(A, person("x" + i));
+            consortium.write(A, InMemoryConsortium.change(other, visit("x" + i, "HH")));
+        }
+
+        FhirReader.Page page = read(A, ALL, "Encounter?part-of.class=IMP");
+
+        assertThat(ids(page)).containsExactly("born");
+        assertThat(page.cards()).containsExactlyInAnyOrder(returned, referenced);
+    }
+
+    @Test
+    void mediaScopeCoversOriginalMessagesOnlyIfItNamesThem() {
+        String media = """
+            "status":"completed","subject":{"reference":"Patient/ana"},"content":{"title":"x"}""";
+        consortium.write(
+                A,
+                InMemoryConsortium.change(
+                        ana,
+                        InMemoryConsortium.entry("Media", "photo", media),
+                        InMemoryConsortium.entry(
+                                "Media", "raw", media + ",\"type\":" + OriginalLinks.kind("message", "Message"))));
+
+        for (String scope : List.of("user/Media.rs", "patient/Media.read", "user/Media.rs?status=completed")) {
+            assertThat(ids(read(A, Set.of(scope), "Media?patient=ana"))).containsExactly("photo");
+            assertThat(read(A, Set.of(scope), "Media?_summary=count")
+                            .bundle()
+                            .get("total")
+                            .asInt())
+                    .isEqualTo(1);
+            assertThatThrownBy(() -> read(A, Set.of(scope), "Media/raw?_format=json"))
+                    .hasMessageStartingWith("not-found");
+        }
+        assertThat(ids(read(A, Set.of("user/Media.rs?type=message"), "Media?patient=ana")))
+                .containsExactly("raw");
+        assertThat(ids(read(A, Set.of("user/*.rs"), "Media?patient=ana"))).containsExactly("photo", "raw");
     }
 
     @Test

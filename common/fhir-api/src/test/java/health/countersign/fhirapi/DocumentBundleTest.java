@@ -101,7 +101,6 @@ class DocumentBundleTest {
 
     @Test
     void originalGetsTheLabelOfAStoredResourceAndBelongsToOnePatient() {
-        driver.consortium().amend(members -> members);
         List<String> own = store(DOCUMENT.replace("'code':{", RESTRICTED + "'code':{"));
         List<String> other =
                 store(DOCUMENT.replace("ehr.example", "other.example").replace("Weber", "Lang"));

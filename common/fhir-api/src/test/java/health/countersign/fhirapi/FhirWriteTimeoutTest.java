@@ -25,7 +25,6 @@ import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.GatewayLocation;
 import health.countersign.platform.auth.LocalTokenIssuer;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SingleIssuerSettingsFactory;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.GatewayClient;
@@ -130,8 +129,7 @@ class FhirWriteTimeoutTest {
                         this::now,
                         new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())),
                         new AttachmentFileService(vertx, store, Optional.empty(), this::now),
-                        new AccessAuditor(store, this::now),
-                        PrivacyMode.STRICT),
+                        new AccessAuditor(store, this::now)),
                 Settings.of(FhirSettings.class, Map.of()),
                 new GatewayClient(vertx, GatewayLocation.NONE));
     }

@@ -53,7 +53,6 @@ class LabelSpreadTest {
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
         server = new BundleTestDriver(directory);
-        server.consortium().amend(members -> members);
         send(resource(
                 "Patient", "p1", "'birthDate':'1980-01-01','address':[{'line':['21 Alder Court'],'city':'Duluth'}]"));
     }

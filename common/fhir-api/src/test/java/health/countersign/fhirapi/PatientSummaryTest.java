@@ -61,7 +61,6 @@ class PatientSummaryTest {
     @BeforeEach
     void register(@TempDir Path directory) throws Exception {
         server = new BundleTestDriver(directory);
-        server.consortium().amend(members -> members);
         write(A, "Patient", PATIENT, "'identifier':[{'system':'urn:mrn','value':'7'}]," + RIVERA);
     }
 

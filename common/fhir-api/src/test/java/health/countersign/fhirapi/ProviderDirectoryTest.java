@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.member.submit.ErasedDataCheckMode;
@@ -44,7 +45,6 @@ class ProviderDirectoryTest {
 
     @Test
     void patientsShareOneDoctorWhomOlderOrBrieferMentionsDoNotChange() {
-        enableDirectories();
         List<ObjectNode> first = List.of(patient("ann"), doctor("1", "111"), visit("ann", "Practitioner/1"));
         server.send(A, first);
         server.send(A, List.of(patient("bea"), doctor("2", "222"), visit("bea", "Practitioner/2")));
@@ -65,7 +65,6 @@ class ProviderDirectoryTest {
 
     @Test
     void mentionAddsToAnEntryAndAnUpdateReplacesIt() {
-        enableDirectories();
         ObjectNode listed = doctor("1", "111");
         listed.withArray("/resource/identifier")
                 .addObject()
@@ -85,7 +84,6 @@ class ProviderDirectoryTest {
 
     @Test
     void sharedIdentifiersAndIdsDoNotMergeDifferentProviders() {
-        enableDirectories();
         for (String name : List.of("Ito", "Okafor")) {
             List<ObjectNode> bundle = List.of(
                     patient(name),
@@ -104,7 +102,6 @@ class ProviderDirectoryTest {
 
     @Test
     void resourcesThatCanDescribeThePatientStayOnTheCard() {
-        enableDirectories();
         List<String> results = server.send(
                 A,
                 List.of(
@@ -128,7 +125,6 @@ class ProviderDirectoryTest {
 
     @Test
     void unreferencedRoleAmongSeveralPatientsIsRefusedWithAdviceThatWorks() {
-        enableDirectories();
         ObjectNode role =
                 entry("PractitionerRole", "r", "'practitioner':{'identifier':{'system':'urn:npi','value':'17'}}");
 
@@ -144,7 +140,6 @@ class ProviderDirectoryTest {
 
     @Test
     void prescriptionNamesItsDrugFromTheDirectory() {
-        enableDirectories();
         server.send(A, List.of(entry("Medication", "m", "'code':{'coding':[{'code':'1','display':'Warfarin'}]}")));
         server.send(
                 A,
@@ -162,7 +157,6 @@ class ProviderDirectoryTest {
 
     @Test
     void eachOrganizationWritesOnlyItsOwnDirectory() {
-        enableDirectories();
         List<ObjectNode> bundle = List.of(patient("ann"), doctor(DOCTOR_ID, "111"), visit("ann", DOCTOR));
         server.send(A, bundle);
 
@@ -189,6 +183,8 @@ class ProviderDirectoryTest {
 
     @Test
     void copiesFromBeforeTheAmendmentStayReadableAndAreNotImportedAgain() {
+        server.consortium().disableFeatures(ProtocolFeature.DIRECTORY);
+        server.consortium().signRegardless();
         List<ObjectNode> earlier = List.of(
                 patient("ann"),
                 patient("bea"),
@@ -198,10 +194,7 @@ class ProviderDirectoryTest {
                 visit("bea", DOCTOR),
                 visit("cem", BY_NPI));
         assertThat(server.send(A, earlier)).containsOnly("written");
-        assertThat(server.send(A, List.of(doctor("alone", "222"))).get(0))
-                .startsWith("422")
-                .contains("'directory'");
-        enableDirectories();
+        server.consortium().amend(members -> members);
         assertUnchanged(server.send(A, earlier));
 
         assertThat(server.send(A, List.of(ifNoneExist(doctor("alone", "222"))))).containsExactly("written");
@@ -222,7 +215,6 @@ class ProviderDirectoryTest {
 
     @Test
     void provenanceRefersToTheMembersOrganization() {
-        enableDirectories();
         server.send(A, List.of(patient("ann")));
 
         JsonNode author = search("Patient?_revinclude=Provenance:target").findValue("who");
@@ -269,10 +261,6 @@ class ProviderDirectoryTest {
 
         assertThat(request.reasonFor(CardId.random())).isEqualTo("referral of Ann");
         assertThat(request.reasonFor(DIRECTORY)).isEmpty();
-    }
-
-    private void enableDirectories() {
-        server.consortium().amend(members -> members);
     }
 
     private List<String> directory() {

@@ -39,7 +39,6 @@ class RepeatedFactTest {
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
         server = new BundleTestDriver(directory);
-        server.consortium().amend(members -> members);
         send(
                 A,
                 json("{'resourceType':'Patient','id':'%s','name':[{'family':'Rivera'}],'birthDate':'1980-01-01'}"

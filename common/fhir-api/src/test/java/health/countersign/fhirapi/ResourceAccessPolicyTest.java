@@ -5,6 +5,8 @@ import static health.countersign.member.restriction.RestrictionFixtures.exclusio
 import static health.countersign.member.restriction.RestrictionFixtures.labeled;
 import static health.countersign.member.restriction.RestrictionFixtures.naming;
 import static health.countersign.member.restriction.RestrictionFixtures.optOut;
+import static health.countersign.platform.auth.CallerRole.GUARDIAN;
+import static health.countersign.platform.auth.CallerRole.STAFF;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -76,7 +78,6 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void openCard() {
-        consortium.amend(members -> members);
         Parties parties =
                 Parties.of(Stream.of(A, B, CLINIC).map(OrganizationId::new).toList());
         commit(A, InMemoryConsortium.opening(card, parties, PATIENT));
@@ -297,14 +298,9 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
         Caller patient = new Caller(
                 new OrganizationId(B), Set.of("patient/*.read"), "p", Optional.of(patientId(B)), Instant.now());
         assertThat(total(patient, "Observation")).isEqualTo(2);
+        Instant now = Instant.now();
         Caller clinician = new Caller(
-                patient.organization(),
-                patient.scopes(),
-                "dr",
-                patient.patient(),
-                Optional.empty(),
-                true,
-                Instant.now());
+                patient.organization(), patient.scopes(), "dr", patient.patient(), Optional.empty(), STAFF, now);
         assertThat(total(clinician, "Observation"))
                 .isEqualTo(total(caller, "Observation"))
                 .isLessThan(2);
@@ -411,7 +407,7 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                 subject,
                 Optional.empty(),
                 Optional.of(Set.of(patientId(organization), "sibling")),
-                false,
+                GUARDIAN,
                 Instant.now());
     }
 

@@ -18,7 +18,6 @@ class RestrictedReimportTest {
     @Test
     void onlyAClientThatHasReadTheRestrictedVersionRemovesTheLabel(@TempDir Path directory) throws Exception {
         try (BundleTestDriver server = new BundleTestDriver(directory)) {
-            server.consortium().amend(members -> members);
             server.send(A, List.of(put(BundleTestDriver.tree("""
 {"resourceType":"Patient","id":"p1","name":[{"family":"Rivera"}],"birthDate":"1980-01-01"}
 """))));

@@ -238,7 +238,6 @@ class ReusedAddressTest extends NightlyExportFixture {
 
     @Test
     void restrictedDrugThatIsListedAgainStaysRestricted() {
-        driver.consortium().amend(members -> members);
         String open = statement(1, "Sertraline");
         String restricted = open.replace("'status'", "'meta':{'security':[{'code':'R'}]},'status'");
         importFile(List.of(post(1, CLEO), post(2, restricted)));
@@ -250,7 +249,6 @@ class ReusedAddressTest extends NightlyExportFixture {
 
     @Test
     void repeatedExportDoesNotUndoARestriction() {
-        driver.consortium().amend(members -> members);
         String open = statement(1, "Sertraline");
         importFile(List.of(post(1, CLEO), post(2, open)));
         String restricted = open.replace("'status'", "'meta':{'security':[{'code':'R'}]},'status'");
@@ -273,7 +271,6 @@ class ReusedAddressTest extends NightlyExportFixture {
                 "'DocumentReference','status':'current','content':[{'attachment':{'data':'Tm90ZQ=='}}]"
             })
     void copyInALaterPartOfARepeatedExportInheritsTheRestriction(String elements) {
-        driver.consortium().amend(members -> members);
         String open = "{'resourceType':%s,'subject':{'reference':'%s'}}".formatted(elements, uuid(1));
         importFile(List.of(post(1, CLEO), post(2, open)));
         String restricted = open.replace("'subject'", "'meta':{'security':[{'code':'R'}]},'subject'");

@@ -50,7 +50,6 @@ class SubscriptionApiTest {
     private final List<String> forwarded = new CopyOnWriteArrayList<>();
     private volatile MultiMap forwardedHeaders;
     private volatile int gatewayStatus = 200;
-    private volatile String gatewayType = "application/fhir+json";
     private LocalTokenIssuer issuer;
     private Path addressFile;
     private String baseUrl;
@@ -136,11 +135,9 @@ class SubscriptionApiTest {
     }
 
     @Test
-    void distinguishesAnUnknownIdFromAnOlderOrMissingGateway() throws IOException {
+    void distinguishesAnUnknownIdFromAMissingGateway() throws IOException {
         gatewayStatus = 404;
         assertThat(send("GET", "/s", "").statusCode()).isEqualTo(404);
-        gatewayType = "application/problem+json";
-        assertOutcome(send("GET", "/s", ""), 501, "Upgrade the gateway");
         Files.delete(addressFile);
         assertOutcome(send("GET", "/s", ""), 501, "No gateway has been started");
     }
@@ -156,7 +153,7 @@ class SubscriptionApiTest {
             forwarded.add(request.method() + " " + request.uri() + " " + body);
             request.response()
                     .setStatusCode(gatewayStatus)
-                    .putHeader("content-type", gatewayType)
+                    .putHeader("content-type", "application/fhir+json")
                     .putHeader("location", "Subscription/s")
                     .end("{}");
         });

@@ -62,7 +62,6 @@ class WriteWarningFailureTest {
     void callerWhoMayOnlyWriteDoesNotLearnThatTheOrderInheritedALabel(@TempDir Path directory) throws Exception {
         Vertx vertx = Vertx.vertx();
         try (BundleTestDriver driver = new BundleTestDriver(directory)) {
-            driver.consortium().amend(members -> members);
             CardId card = driver.consortium().openCard();
             InMemoryConsortium.MemberNode hospital = driver.consortium().member("hospital-a");
             StoreExecutor store = new StoreExecutor(vertx, "hospital-a", hospital.database());

@@ -70,8 +70,8 @@ public final class AmendmentContentValidator {
     }
 
     /**
-     * An older release cannot parse an amendment that hides withheld entries, and would treat it as a fault in the
-     * ledger. An earlier amendment must therefore have enabled the feature, at which such a release stops.
+     * A release without the feature would treat an amendment that hides withheld entries as a fault in the ledger. The
+     * feature must therefore be enabled already, so that such a release has stopped.
      */
     private Optional<String> checkWithheldEntries() {
         return unless(
@@ -81,8 +81,8 @@ public final class AmendmentContentValidator {
     }
 
     /**
-     * An older release would treat an amendment with a new chain id or a Kafka cluster as a fault in the ledger. An
-     * earlier amendment must therefore have enabled the feature, at which such a release stops.
+     * A release without the feature would treat a new chain id or a Kafka cluster as a fault in the ledger. The feature
+     * must therefore be enabled already, so that such a release has stopped.
      */
     private Optional<String> checkRelocation() {
         return unless(
@@ -93,8 +93,8 @@ public final class AmendmentContentValidator {
     }
 
     /**
-     * Checks the extra rules for a consortium's first amendment. Older releases cannot process amendments, so the
-     * members sign this one to show that they have all upgraded. The rules are:
+     * Checks the extra rules for the first amendment of a consortium that was founded without protocol features. The
+     * members sign that amendment to show that they have all upgraded. The rules are:
      *
      * <ul>
      *   <li>The amendment must not add or modify members.
@@ -112,7 +112,7 @@ public final class AmendmentContentValidator {
                 && amendment.contacts().isEmpty()
                 && (removes || sameTerms);
         return unless(
-                before.amendment().isPresent() || nothingElse,
+                !before.usesOriginalProtocol() || nothingElse,
                 "the consortium's first amendment can only enable protocol features and remove members;"
                         + " make other changes in a second amendment");
     }

@@ -37,7 +37,7 @@ public final class AmendmentSignatureCounter {
     private AmendmentSignatureCounter(Epoch before, Amendment amendment, SignatureVerifier verifier) {
         this.old = before.document();
         this.next = amendment.document();
-        this.first = before.amendment().isEmpty();
+        this.first = before.usesOriginalProtocol();
         byte[] bytes = amendment.signedBytes();
         for (MemberSignature each : amendment.signatures()) {
             boolean agrees = verifies(old, each, bytes, verifier) && agreeing.add(each.organization());
@@ -104,7 +104,7 @@ public final class AmendmentSignatureCounter {
      * Returns whether the given member has signed the amendment wherever its signature is mandatory. The rules are:
      *
      * <ul>
-     *   <li>If this is the consortium's first amendment, every member must sign.
+     *   <li>Every member must sign the first amendment of a consortium that was founded without protocol features.
      *   <li>A joining member must sign with its new recovery key.
      *   <li>A member that changes its keys must sign with both its old and its new recovery key. If the old key is
      *       lost, the signatures of all other members can make up for it.

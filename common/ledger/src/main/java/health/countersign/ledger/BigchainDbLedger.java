@@ -80,8 +80,8 @@ public final class BigchainDbLedger implements Ledger {
 
     /**
      * Checks that a ledger node's Tendermint and database both respond, and fails over to a standby node if necessary.
-     * The future fails with {@link LedgerUnavailable} if no node passes. The embedded node and the nodes of releases up
-     * to 0.4.0 have no health route, so only their database is checked.
+     * The future fails with {@link LedgerUnavailable} if no node passes. The embedded node has no health route, so only
+     * its database is checked.
      *
      * @param transactionId any transaction to look up in the database; it need not exist
      */

@@ -5,12 +5,15 @@ import health.countersign.domain.BatchValidator;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.LaneState;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.SignatureVerifier;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Tracks the epochs that this process has read from the ledger so far. An epoch is the period in which one version of
@@ -29,6 +32,13 @@ public final class EpochRegistry {
     /** Returns the latest epoch that has started on lane 0. */
     public EpochTransactionRules latest() {
         return entered.get(entered.size() - 1);
+    }
+
+    /** Returns the organizations that are or were members in any known epoch. */
+    public Set<OrganizationId> everMembers() {
+        return entered.stream()
+                .flatMap(rules -> rules.epoch().members().stream())
+                .collect(Collectors.toSet());
     }
 
     /**

@@ -204,7 +204,7 @@ public final class LedgerVerifier {
         } catch (MalformedException | IllegalArgumentException notABatch) {
             return failed(tx, state.seq() + 1, LedgerViolation.METADATA);
         }
-        Optional<LedgerViolation> misplaced = state.version() == 1 && usesLaterFeature(batch)
+        Optional<LedgerViolation> misplaced = usesOriginalProtocol(state) && usesLaterFeature(batch)
                 ? Optional.of(LedgerViolation.METADATA)
                 : placementViolation(batch, state);
         return misplaced.isPresent()
@@ -223,9 +223,8 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether the batch uses a feature that was added after version 1 of the protocol. Such features are not
-     * allowed in the consortium's first epoch, because older releases cannot read them. If a batch in the first epoch
-     * uses one, all of its changes are invalid.
+     * Returns whether the batch uses a format that the original protocol does not have. While that protocol applies,
+     * all changes of such a batch are invalid.
      */
     private static boolean usesLaterFeature(Batch batch) {
         return !batch.numbers().isEmpty()
@@ -234,15 +233,18 @@ public final class LedgerVerifier {
     }
 
     /**
-     * Returns whether the transaction's batch is in a format that is too new for this program. Newer formats require an
-     * amendment to the consortium document, so the result is always false for a lane that is still on the document's
-     * first version.
+     * Returns whether the transaction's batch is in a format that is too new for this program. Newer formats require a
+     * protocol feature, so the result is always false while the original protocol applies.
      */
-    private static boolean isOfLaterFormat(Transaction tx, LaneState state) {
-        return state.version() > 1
+    private boolean isOfLaterFormat(Transaction tx, LaneState state) {
+        return !usesOriginalProtocol(state)
                 && tx.metadata() != null
                 && tx.metadata().get("v") instanceof Long v
                 && v > Batch.FORMAT;
+    }
+
+    private boolean usesOriginalProtocol(LaneState state) {
+        return epochs.at(state.version()).epoch().usesOriginalProtocol();
     }
 
     private boolean fulfills(Transaction tx, SpendingCondition condition) {

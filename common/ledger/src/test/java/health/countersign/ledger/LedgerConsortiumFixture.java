@@ -83,6 +83,16 @@ public final class LedgerConsortiumFixture {
             List<Founder> founders,
             Map<Section, SectionAccessRules> sections,
             String sealPolicy) {
+        this(name, laneCount, founders, sections, sealPolicy, List.of());
+    }
+
+    private LedgerConsortiumFixture(
+            String name,
+            int laneCount,
+            List<Founder> founders,
+            Map<Section, SectionAccessRules> sections,
+            String sealPolicy,
+            List<String> features) {
         this.name = name;
         this.founders = founders.stream().map(Founder::id).toList();
         ConsortiumDocument document = new ConsortiumDocument(
@@ -93,7 +103,8 @@ public final class LedgerConsortiumFixture {
                 sections,
                 PolicyParser.parse(sealPolicy),
                 "embedded",
-                Map.of());
+                Map.of(),
+                features);
         this.transactions = new LaneTransactionBuilder(document);
         this.geneses =
                 IntStream.range(0, laneCount).mapToObj(this::createGenesis).toList();
@@ -109,6 +120,11 @@ public final class LedgerConsortiumFixture {
     /** Creates a consortium whose sections use the given endorsement policy. */
     public static LedgerConsortiumFixture endorsing(String name, String policy) {
         return new LedgerConsortiumFixture(name, LANES, DEFAULT_FOUNDERS, sections(policy), MAJORITY);
+    }
+
+    /** Creates a consortium whose founding document enables the given protocol features. */
+    public static LedgerConsortiumFixture withFeatures(List<String> features) {
+        return new LedgerConsortiumFixture("laptop", LANES, DEFAULT_FOUNDERS, sections(CLINICAL), MAJORITY, features);
     }
 
     public static LedgerConsortiumFixture withLanes(int lanes) {

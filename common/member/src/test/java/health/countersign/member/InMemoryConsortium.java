@@ -1,5 +1,6 @@
 package health.countersign.member;
 
+import static health.countersign.member.InMemoryAmendments.enter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -13,7 +14,6 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ChangeRef;
 import health.countersign.domain.ConsortiumDocument;
-import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
@@ -45,7 +45,6 @@ import health.countersign.member.submit.Resubmitter;
 import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.tracing.Tracer;
@@ -70,12 +69,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -216,13 +215,14 @@ public final class InMemoryConsortium implements AutoCloseable {
     }
 
     private MemberNode build(OrganizationId id, ReadModelDatabaseSettings store) throws Exception {
-        LocalMember self = new LocalMember(id, founding.keys(id).ring(), foundingResult.consortium(), ED25519);
+        LocalMember self = identity(id);
         ParsedEntryCache resources = new ParsedEntryCache();
         MemberNode node = new MemberNode(
                 self,
                 Database.open(store),
-                signer(self, resources, PrivacyMode.STRICT),
+                signer(self, resources),
                 new Reviewer(self, rules(), resources, retention, InstantSource.fixed(NOW)));
+        node.run(session -> new EpochTable(session).begin(self.consortium().document()));
         nodes.put(id.value(), node);
         return node;
     }
@@ -241,16 +241,9 @@ public final class InMemoryConsortium implements AutoCloseable {
         retention.recordLedgerRead(member("hospital-a").self().lane(card), NOW);
     }
 
-    /** Switches an organization from the default, strict privacy mode to the legacy mode. */
-    public void useLegacyPrivacy(String organization) {
-        MemberNode node = member(organization);
-        ProposalSigner signer = signer(node.self(), new ParsedEntryCache(), PrivacyMode.LEGACY);
-        nodes.put(organization, new MemberNode(node.self(), node.database(), signer, node.reviewer()));
-    }
-
-    private static ProposalSigner signer(LocalMember self, ParsedEntryCache resources, PrivacyMode mode) {
+    private static ProposalSigner signer(LocalMember self, ParsedEntryCache resources) {
         return new ProposalSigner(
-                self, resources, new SecurityLabelPolicy(rules(), mode), InstantSource.fixed(NOW), () -> Instant.EPOCH);
+                self, resources, new SecurityLabelPolicy(rules()), InstantSource.fixed(NOW), () -> Instant.EPOCH);
     }
 
     private static RuleSet rules() {
@@ -301,12 +294,33 @@ public final class InMemoryConsortium implements AutoCloseable {
         amend(members -> members, sections);
     }
 
-    /** Applies an amendment that changes no members, and enables all protocol features except one. */
-    public void enableFeaturesExcept(ProtocolFeature disabled) {
-        List<String> features = ProtocolFeature.supportedNames().stream()
-                .filter(name -> !name.equals(disabled.wire()))
-                .toList();
+    /**
+     * Starts an epoch that lacks some protocol features, as an earlier release would have. A later {@link #amend}
+     * enables them. In between, {@link MemberNode#sign} is refused, unless the test calls {@link #signRegardless}.
+     */
+    public void disableFeatures(ProtocolFeature... disabled) {
+        List<String> features = new ArrayList<>(ProtocolFeature.supportedNames());
+        Stream.of(disabled).map(ProtocolFeature::wire).forEach(features::remove);
         amend(members -> members, member("hospital-a").self().document().sections(), features);
+    }
+
+    /**
+     * Lets all organizations sign as if every epoch so far had all protocol features. Reviewers and readers still know
+     * the real features.
+     */
+    public void signRegardless() {
+        nodes.replaceAll((name, node) -> {
+            LocalMember forger = assertDoesNotThrow(() -> identity(node.self().id()));
+            for (Amendment real : node.self().epoch().amendments()) {
+                forger.epochs().enter(InMemoryAmendments.of(real.document(), ProtocolFeature.supportedNames()));
+            }
+            return new MemberNode(
+                    node.self(), node.database(), signer(forger, new ParsedEntryCache()), node.reviewer());
+        });
+    }
+
+    private LocalMember identity(OrganizationId id) throws Exception {
+        return new LocalMember(id, founding.keys(id).ring(), foundingResult.consortium(), ED25519);
     }
 
     private void amend(
@@ -314,28 +328,9 @@ public final class InMemoryConsortium implements AutoCloseable {
             Map<Section, SectionAccessRules> sections,
             List<String> features) {
         ConsortiumDocument before = member("hospital-a").self().document();
-        Map<OrganizationId, Organization> next = new TreeMap<>();
-        members.apply(before.organizations().stream()).forEach(member -> next.put(member.id(), member));
-        ConsortiumDocument document = new ConsortiumDocument(
-                new ConsortiumVersion(before.version().id(), before.version().version() + 1),
-                Optional.of(before.hash()),
-                before.lanes(),
-                List.copyOf(next.values()),
-                sections,
-                FoundingTerms.majority(next.keySet()),
-                before.ledger(),
-                Map.of());
-        Amendment amendment = new Amendment(document, Optional.empty(), features, List.of(), List.of());
-        nodes.values().forEach(node -> enter(node, amendment));
-    }
-
-    private static void enter(MemberNode node, Amendment amendment) {
-        node.run(session -> {
-            for (int lane = 0; lane < amendment.document().lanes(); lane++) {
-                new EpochTable(session).enter(new LedgerTransactionPosition(lane, 1, "ab".repeat(32), 1), amendment);
-            }
-            node.self().loadEpochs(session);
-        });
+        ConsortiumDocument next =
+                InMemoryAmendments.next(before, members.apply(before.organizations().stream()), sections);
+        nodes.values().forEach(node -> enter(node, InMemoryAmendments.of(next, features)));
     }
 
     /** Signs a submission at one organization and delivers it to all. */

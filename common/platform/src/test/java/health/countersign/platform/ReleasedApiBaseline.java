@@ -5,63 +5,63 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The public interface of a released version, which newer versions must still support. It is stored as text files with
- * one item per line, in that version's folder under {@code infra/released}. At release time, run the tests with {@code
- * -DwriteReleased=VERSION} to write the files.
+ * The public interface of the previous release, which the current code must still support. It is stored as text files
+ * with one item per line, in the release's folder under {@code infra/released}. At release time, run the tests with
+ * {@code -DwriteReleased} to write the files.
  */
-public record ReleasedApiBaseline(String version) {
-    private static final Path VERSIONS = Path.of("../../infra/released");
+public final class ReleasedApiBaseline {
+    private static final Path RELEASED = Path.of("../../infra/released");
+    private static final Path REMOVED = RELEASED.resolve("removed");
 
-    /** Returns all released versions. */
-    public static List<ReleasedApiBaseline> versions() throws IOException {
-        try (Stream<Path> folders = Files.list(VERSIONS)) {
-            return folders.filter(Files::isDirectory)
-                    .map(folder -> new ReleasedApiBaseline(folder.getFileName().toString()))
+    private ReleasedApiBaseline() {}
+
+    /** Returns the version of the previous release. */
+    public static String version() throws IOException {
+        try (Stream<Path> files = Files.list(RELEASED)) {
+            List<Path> folders = files.filter(file -> Files.isDirectory(file) && !file.equals(REMOVED))
                     .toList();
+            assertThat(folders).as("the recorded releases").hasSize(1);
+            return folders.get(0).getFileName().toString();
         }
     }
 
-    /** Returns the path of a file in this version's folder. The file does not have to exist. */
-    public Path file(String name) {
-        return VERSIONS.resolve(version).resolve(name);
+    /** Returns the path of a file in the release's folder. */
+    public static Path file(String name) throws IOException {
+        return RELEASED.resolve(version()).resolve(name);
     }
 
-    /** Returns the lines of the named baseline file, or an empty list if this version has no such file. */
-    public List<String> items(String list) throws IOException {
-        Path file = file(list);
-        return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    /** Returns the lines of the named baseline file, except those that were removed on purpose since the release. */
+    public static List<String> items(String list) throws IOException {
+        List<String> items = new ArrayList<>(Files.readAllLines(file(list)));
+        if (Files.exists(REMOVED.resolve(list))) {
+            items.removeAll(Files.readAllLines(REMOVED.resolve(list)));
+        }
+        return items;
     }
 
-    /**
-     * Asserts that nothing has been removed from the public interface. Each released version has a baseline file with
-     * the name {@code list}. Every line of those files must still be in {@code current}.
-     */
+    /** Asserts that {@code current} has all {@link #items} of the named baseline file. */
     public static void check(String list, Collection<String> current) throws IOException {
-        for (ReleasedApiBaseline released : versions()) {
-            assertThat(released.items(list))
-                    .as("missing today, in %s of %s", list, released.version())
-                    .filteredOn(item -> !current.contains(item))
-                    .isEmpty();
-        }
+        assertThat(items(list))
+                .as("missing today, in %s of %s", list, version())
+                .filteredOn(item -> !current.contains(item))
+                .isEmpty();
         write(list, current);
     }
 
     /**
-     * Records the current API items in the named baseline file, as the baseline of a released version. Does nothing
-     * unless {@code -DwriteReleased} is set. Call this method only after checking that the API still has all items of
-     * the earlier versions.
+     * Replaces the named baseline file with the current API items. Does nothing unless {@code -DwriteReleased} is set.
+     * Call this method only after checking that the API still has the items of the previous release.
      */
     public static void write(String list, Collection<String> current) throws IOException {
-        String version = System.getProperty("writeReleased");
-        if (version != null) {
-            Path folder = Files.createDirectories(VERSIONS.resolve(version));
-            Files.write(folder.resolve(list), new TreeSet<>(current));
+        if (Boolean.getBoolean("writeReleased")) {
+            Files.write(file(list), new TreeSet<>(current));
         }
     }
 }

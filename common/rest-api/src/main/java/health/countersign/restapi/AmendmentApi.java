@@ -28,6 +28,7 @@ import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.platform.operations.SecurityCheck;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.MissingDataRepository;
 import io.vertx.core.Future;
@@ -49,6 +50,7 @@ record AmendmentApi(
         StoreExecutor store,
         EpochStartRequester amendments,
         InstallationReporters installation,
+        GatewaySecurityClient gateway,
         InstantSource clock,
         ProposalStatusRenderer proposals,
         AccessAuditor auditor) {
@@ -207,7 +209,7 @@ record AmendmentApi(
                 .timeout(3, TimeUnit.SECONDS)
                 .otherwise(false)
                 .compose(usable -> store.read(session -> status(session).put("amendable", usable)))
-                .compose(body -> security ? addSecurityChecks(body) : Future.succeededFuture(body))
+                .compose(body -> security ? addSecurityChecks(context, body) : Future.succeededFuture(body))
                 .compose(body -> outages ? addOutages(body) : Future.succeededFuture(body))
                 .compose(body -> ReadApi.json(body).send(context))
                 .onFailure(context::fail);
@@ -223,8 +225,15 @@ record AmendmentApi(
         return installation.outages().get().map(outages -> body.<ObjectNode>set("outages", JSON.valueToTree(outages)));
     }
 
-    private Future<ObjectNode> addSecurityChecks(ObjectNode body) {
-        return installation.security().get().map(checks -> body.<ObjectNode>set("security", JSON.valueToTree(checks)));
+    private Future<ObjectNode> addSecurityChecks(RoutingContext context, ObjectNode body) {
+        Future<SecurityCheck> mllp = gateway.check(context.request().getHeader("authorization"));
+        return installation
+                .security()
+                .get()
+                .compose(own -> mllp.map(check -> {
+                    ArrayNode checks = JSON.valueToTree(own);
+                    return body.set("security", checks.add(JSON.<ObjectNode>valueToTree(check)));
+                }));
     }
 
     private ObjectNode status(SqlSession session) {

@@ -7,7 +7,6 @@ import health.countersign.domain.CardId;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AuditEntryReadPolicy;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.store.audit.AuditLogTable;
@@ -38,13 +37,11 @@ record AuditLogPage(Caller caller, long after, int limit, Optional<Boolean> writ
      * Reads this page of a card's access audit log and renders it as a response.
      *
      * @param forPatient whether a patient will see the page; if so, text that could name other patients is redacted
-     * @param privacy in legacy mode, writes are listed only on request, because older clients take every entry for a
-     *     read
      */
-    ApiResponse read(SqlSession session, CardId card, boolean forPatient, PrivacyMode privacy) {
+    ApiResponse read(SqlSession session, CardId card, boolean forPatient) {
         AuditEntryReadPolicy policy = new AuditEntryReadPolicy(session, caller, forPatient);
         return page(
-                new AuditLogTable(session).of(card, writes.orElse(privacy == PrivacyMode.STRICT), after, limit),
+                new AuditLogTable(session).of(card, writes.orElse(true), after, limit),
                 "/v1/cards/%s/reads".formatted(card.value()),
                 loggedAccess -> row(loggedAccess, policy.redact(loggedAccess.event())));
     }

@@ -10,8 +10,6 @@ import java.nio.charset.StandardCharsets;
 
 /** Encrypts and authenticates the position in a list of cards, so that a paging cursor does not reveal a card's id. */
 final class CardCursorCodec {
-    private static final int CARD_ID_LENGTH = 36;
-
     private final AesGcm key;
     private final String list;
 
@@ -43,13 +41,12 @@ final class CardCursorCodec {
     }
 
     /**
-     * Returns the card of a cursor. A plain card id is accepted too, because release 0.4.0 issued such cursors. It
-     * tells the caller nothing, because a page is the same whether or not that card exists.
+     * Returns the card of a cursor.
      *
      * @throws IllegalArgumentException if this service did not issue the cursor for this list
      */
     CardId decode(String cursor) {
-        return new CardId(cursor.length() == CARD_ID_LENGTH ? cursor : decrypt(cursor));
+        return new CardId(decrypt(cursor));
     }
 
     /** Reverses {@link #encrypt}, or throws {@link IllegalArgumentException}. */

@@ -46,7 +46,7 @@ record CardEmergenciesApi(LocalMember self, StoreExecutor store, AccessAuditor a
             throw Problems.notFound();
         }
         Instant now = access.caller().requestTime();
-        boolean all = access.isPatient()
+        boolean all = access.caller().isPatientOrGuardian()
                 || new LockedCardFinder(session, self.id(), now).of(card).isEmpty();
         return new CardEmergencyFinder(self, session)
                 .of(card, now).stream()

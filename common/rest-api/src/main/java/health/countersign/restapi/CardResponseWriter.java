@@ -16,9 +16,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Sends a card or its history as an HTTP response. A large attachment appears in the response in two forms, so that two
- * older client versions can both read it. Clients of release 0.2.0 read the inline content in {@code
- * data}. Clients of release 0.3.0 read the file reference in {@code _data}.
+ * Sends a card or its history as an HTTP response. By default, a large attachment has its content in {@code data}, as
+ * it was sent, next to the signed file reference in {@code _data}, with which a correction keeps the stored file.
  */
 record CardResponseWriter(StoreExecutor store, AttachmentFileService files) {
     /**

@@ -63,8 +63,10 @@ record CheckApi(CheckDependencies checks, ChangeUpdateNotifier waiters, AccessAu
         UUID id = id(context);
         JsonBodyParser.requireJson(context);
         byte[] body = JsonBodyParser.bytes(context);
-        checks.store()
-                .compute(() -> CheckRequest.parse(id, body))
+        checks.submitter()
+                .gate()
+                .admit()
+                .compose(v -> checks.store().compute(() -> CheckRequest.parse(id, body)))
                 .compose(request -> complete(context, () -> new CheckIssuer(checks).issue(request, audit)))
                 .onFailure(context::fail);
     }

@@ -23,7 +23,6 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Cancellation;
@@ -61,8 +60,7 @@ record CitationApi(
         InstantSource clock,
         AccessAuditor auditor,
         CitedContentCache contents,
-        ConcurrencyLimiter limiter,
-        PrivacyMode privacy) {
+        ConcurrencyLimiter limiter) {
     /**
      * The reason for access that the audit log records if a request does not state one. This default applies only to
      * organizations that are allowed to write insurance claims.
@@ -253,9 +251,7 @@ record CitationApi(
         try {
             Optional<EntryVersion> billed = request.visit().map(named -> issuer.find(card, requester, named));
             Citation citation = request.citing().apply(issuer);
-            if (privacy == PrivacyMode.STRICT) {
-                new BilledVisitCheck(self, session).require(requester, citation, billed, request.knowsId());
-            }
+            new BilledVisitCheck(self, session).require(requester, citation, billed, request.knowsId());
             return CitationResult.issued(citation, billed.map(EntryVersion::name));
         } catch (ProblemException refusal) {
             return CitationResult.refused(refusal, request.wanted());

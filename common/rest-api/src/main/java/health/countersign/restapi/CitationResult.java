@@ -2,7 +2,7 @@ package health.countersign.restapi;
 
 import health.countersign.domain.Citation;
 import health.countersign.member.citation.BilledVisitCheck;
-import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.submit.WriteGate;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -36,7 +36,7 @@ record CitationResult(Optional<Citation> citation, Optional<Problem> problem, Op
     static CitationResult refused(ProblemException refusal, String wanted) {
         boolean revealing = refusal.problem().status() == 409
                 || BilledVisitCheck.isRefusal(refusal)
-                || refusal.problem().code().equals(ConfidentialCare.FEATURE_MISSING);
+                || refusal.problem().code().equals(WriteGate.AMENDMENT_MISSING);
         return new CitationResult(
                 Optional.empty(),
                 Optional.of(refusal.problem()),

@@ -3,7 +3,6 @@ package health.countersign.restapi;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.member.api.RequestParameterParser;
@@ -22,7 +21,6 @@ import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
@@ -64,13 +62,14 @@ record EmergencyApi(
     private void open(RoutingContext context) {
         Caller caller = callers.require(context);
         CardId card = RequestParameterParser.card(context);
-        boolean strict = callers.isStrictFor(caller);
-        if (strict) {
+        // Only the requesting organization knows the person, so a forwarded request is not checked again.
+        boolean isOwn = callers.isOwn(caller);
+        if (isOwn) {
             BearerAuthHandler.requirePerson(context);
         }
         JsonBodyParser.fields(context)
                 .map(fields ->
-                        new EmergencyAccessGrant(caller.organization(), reason(fields, strict), caller.requestTime()))
+                        new EmergencyAccessGrant(caller.organization(), reason(fields, isOwn), caller.requestTime()))
                 .compose(emergency -> admit(context, caller, card, emergency)
                         .compose(writers -> writers.contains(self.id())
                                 ? write(card, emergency, RequestSpan.of(context))
@@ -79,14 +78,14 @@ record EmergencyApi(
                 .onFailure(context::fail);
     }
 
-    private static String reason(StrictObjectReader fields, boolean strict) {
+    private static String reason(StrictObjectReader fields, boolean isOwn) {
         String reason = fields.string("reason").strip();
         fields.end();
         if (!EmergencyReason.isOneLine(reason)) {
             throw fields.malformed(
                     "reason", "'reason' must be one line of 1 to " + EmergencyReason.MAX_LENGTH + " characters");
         }
-        if (strict && !EmergencyReason.hasWords(reason)) {
+        if (isOwn && !EmergencyReason.hasWords(reason)) {
             throw fields.malformed(
                     "reason", "'reason' must describe the emergency in words, such as 'unconscious after a fall'");
         }
@@ -100,7 +99,10 @@ record EmergencyApi(
     private Future<List<OrganizationId>> admit(
             RoutingContext context, Caller caller, CardId card, EmergencyAccessGrant emergency) {
         Optional<String> purpose = Optional.of(EmergencyReason.PURPOSE_PREFIX + emergency.reason());
-        return store.read(session -> writers(session, card, caller))
+        return submitter
+                .gate()
+                .admit()
+                .compose(v -> store.read(session -> writers(session, card, caller)))
                 .recover(failure -> AccessAuditor.auditFailure(
                         failure, 403, () -> auditor.record(caller, card, "refused emergency", purpose)))
                 .compose(writers -> requireWithinLimit(context, caller, card)
@@ -111,9 +113,6 @@ record EmergencyApi(
 
     /** Applies the limit per person to this organization's users, and the limit per organization to other members. */
     private Future<Void> requireWithinLimit(RoutingContext context, Caller caller, CardId card) {
-        if (callers.privacy() != PrivacyMode.STRICT) {
-            return Future.succeededFuture();
-        }
         boolean isOwn = callers.isOwn(caller);
         return store.read(session -> {
                     EmergencyRateLimit limit = new EmergencyRateLimit(
@@ -154,9 +153,8 @@ record EmergencyApi(
                         .toList())
                 .filter(all -> callers.isOwn(caller) || all.contains(self.id()))
                 .orElseThrow(Problems::notFound);
-        ProposalEligibilityCheck.require(epoch, ProtocolFeature.CONSENT);
         ProposalEligibilityCheck.requireNotErased(session, card);
-        if (epoch.amendment().filter(PermittingConsent::areEnforced).isEmpty()) {
+        if (!PermittingConsent.areEnforced(epoch)) {
             throw new ProblemException(
                     422,
                     "consent-not-enforced",

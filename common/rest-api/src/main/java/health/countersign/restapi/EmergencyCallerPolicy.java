@@ -4,13 +4,12 @@ import health.countersign.domain.Section;
 import health.countersign.member.access.ApiScopes;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problems;
 import io.vertx.ext.web.RoutingContext;
 
 /** Decides who may request emergency access, or search for a patient in an emergency. */
-record EmergencyCallerPolicy(LocalMember self, PrivacyMode privacy) {
+record EmergencyCallerPolicy(LocalMember self) {
 
     /** Returns the caller, who is a user of this organization or another member's service. Fails with 403 otherwise. */
     Caller require(RoutingContext context) {
@@ -26,20 +25,7 @@ record EmergencyCallerPolicy(LocalMember self, PrivacyMode privacy) {
         return caller.organization().equals(self.id());
     }
 
-    /**
-     * Returns whether the strict rules for people apply to a caller. They never apply to a forwarded request, because
-     * only the requesting organization knows the person.
-     */
-    boolean isStrictFor(Caller caller) {
-        return privacy == PrivacyMode.STRICT && isOwn(caller);
-    }
-
     private String requiredScope(Caller caller) {
-        if (!isOwn(caller)) {
-            return ApiScopes.EMERGENCY;
-        }
-        return isStrictFor(caller) || caller.hasScope(ApiScopes.REQUEST_EMERGENCY)
-                ? ApiScopes.REQUEST_EMERGENCY
-                : ApiScopes.READ;
+        return isOwn(caller) ? ApiScopes.REQUEST_EMERGENCY : ApiScopes.EMERGENCY;
     }
 }

@@ -1,10 +1,8 @@
 package health.countersign.restapi;
 
 import health.countersign.domain.Confidentiality;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.member.attachment.AttachmentFileService;
-import health.countersign.member.identity.LocalMember;
 import health.countersign.member.repeat.AttachmentTexts;
 import health.countersign.member.repeat.LabelInheritance;
 import health.countersign.member.repeat.ProposedEntry;
@@ -21,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Labels the entries of a {@code /v1} change that repeat a restricted fact. */
-record InheritedLabelApplier(LocalMember self, StoreExecutor store, AttachmentFileService files, Caller caller) {
+record InheritedLabelApplier(StoreExecutor store, AttachmentFileService files, Caller caller) {
     /**
      * A submission after the check.
      *
@@ -31,7 +29,7 @@ record InheritedLabelApplier(LocalMember self, StoreExecutor store, AttachmentFi
     record LabeledSubmission(Submission submission, Map<Integer, Confidentiality> levels, boolean maySplit) {}
 
     Future<LabeledSubmission> apply(Submission submission) {
-        if (submission.section() != Section.MEDICAL || !self.epoch().allows(ProtocolFeature.RESTRICTIONS)) {
+        if (submission.section() != Section.MEDICAL) {
             return Future.succeededFuture(new LabeledSubmission(submission, Map.of(), false));
         }
         return AttachmentTexts.search(files, texts -> store.read(session -> apply(session, submission, texts)));
@@ -50,12 +48,11 @@ record InheritedLabelApplier(LocalMember self, StoreExecutor store, AttachmentFi
         Map<Integer, Confidentiality> levels = new LabelInheritance(session, caller, texts).find(proposed);
         List<Content.Entry> entries = new ArrayList<>(submission.entries());
         levels.forEach((index, level) -> entries.set(index, LabelInheritance.label(entries.get(index), level)));
-        boolean maySplit = self.epoch().allows(ProtocolFeature.GROUPS)
-                && submission.resources().stream()
-                                .map(SecurityLabels::of)
-                                .distinct()
-                                .count()
-                        == 1;
+        boolean maySplit = submission.resources().stream()
+                        .map(SecurityLabels::of)
+                        .distinct()
+                        .count()
+                == 1;
         return new LabeledSubmission(levels.isEmpty() ? submission : submission.withEntries(entries), levels, maySplit);
     }
 }

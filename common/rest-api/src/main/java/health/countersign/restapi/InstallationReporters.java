@@ -1,5 +1,6 @@
 package health.countersign.restapi;
 
+import health.countersign.platform.operations.SecurityCheck;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Supplier;

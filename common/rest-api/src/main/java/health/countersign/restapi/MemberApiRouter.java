@@ -81,7 +81,7 @@ public record MemberApiRouter(
         new WithdrawalApi(self, store, pipeline.submitter(), waiters, clock, auditor).mount(router);
         CardJsonRenderer cards = new CardJsonRenderer(self, reports);
         CardResponseWriter responses = new CardResponseWriter(store, context.files());
-        new ReadApi(self, store, waiters, clock, reports, cards, responses, auditor, context.privacy()).mount(router);
+        new ReadApi(self, store, waiters, clock, reports, cards, responses, auditor).mount(router);
         new ProgressApi(self, store, waiters, clock, reports).mount(router);
         new ChangeStatusLookupApi(self, store, new SubmittedChangeFinder(self, reports), auditor).mount(router);
         new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
@@ -95,7 +95,7 @@ public record MemberApiRouter(
         new AmendmentActivationApi(self, store, amendments).mount(router);
         new LedgerCopyApi(self, store).mount(router);
         new ErasureApi(self, store, pipeline.submitter(), clock, reports, auditor).mount(router);
-        EmergencyCallerPolicy callers = new EmergencyCallerPolicy(self, context.privacy());
+        EmergencyCallerPolicy callers = new EmergencyCallerPolicy(self);
         new EmergencyApi(self, store, pipeline.submitter(), remote.emergencies(), auditor, callers).mount(router);
         new EmergencyPatientSearchApi(self, store, remote.patientQueries(), auditor, clock, callers).mount(router);
         new CardEmergenciesApi(self, store, auditor).mount(router);
@@ -116,15 +116,7 @@ public record MemberApiRouter(
         new BillingReportApi(self, store, auditor).mount(router);
         new CardAccountsApi(self, store, auditor).mount(router);
         ConcurrencyLimiter limiter = new ConcurrencyLimiter(MAX_BILLING_QUERIES);
-        new CitationApi(
-                        self,
-                        store,
-                        context.waiters(),
-                        context.clock(),
-                        auditor,
-                        new CitedContentCache(),
-                        limiter,
-                        context.privacy())
+        new CitationApi(self, store, context.waiters(), context.clock(), auditor, new CitedContentCache(), limiter)
                 .mount(router);
         CheckDependencies checks =
                 new CheckDependencies(self, store, context.pipeline().submitter(), context.files(), context.clock());
@@ -142,6 +134,7 @@ public record MemberApiRouter(
                 context.store(),
                 amendments,
                 installation,
+                new GatewaySecurityClient(gateway),
                 context.clock(),
                 context.reports(),
                 context.auditor());

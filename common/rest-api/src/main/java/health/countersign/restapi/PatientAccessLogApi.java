@@ -21,7 +21,6 @@ import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
-import health.countersign.store.audit.LegacyAuditLogMigration;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.HistoryGrantTable;
 import io.vertx.core.Future;
@@ -111,10 +110,10 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
             return Optional.empty();
         }
         CardReadPolicy reader = CardReadPolicy.of(context, self.id());
-        if (!reader.isPatient()) {
-            throw Problems.forbidden(
-                    "This request requires a patient's token. Only the patient may ask other organizations"
-                            + " for their audit logs of the patient's record.");
+        if (!caller.isPatientOrGuardian()) {
+            throw Problems.forbidden("This request requires a patient's token, whose claim 'fhirUser' names her."
+                    + " Only the patient may ask other organizations"
+                    + " for their audit logs of the patient's record.");
         }
         return Optional.of(reader);
     }
@@ -132,8 +131,7 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
     }
 
     private Future<Optional<RedactedAccessLogPage>> readLocal(CardId card, RedactedAccessLogPage.Page page) {
-        return store.update(session -> new LegacyAuditLogMigration(session).migrate(card))
-                .compose(v -> store.read(session -> Optional.of(RedactedAccessLogPage.of(session, card, page))));
+        return store.read(session -> Optional.of(RedactedAccessLogPage.of(session, card, page)));
     }
 
     private Future<RedactedAccessLogPage> readRemote(
@@ -151,8 +149,8 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
             CardId card, OrganizationId service, RedactedAccessLogPage.Page page, RedactedAccessLogPage reads) {
         RedactedAccessLogPage.Page next =
                 new RedactedAccessLogPage.Page(Optional.of(reads.earlier()), page.limit(), page.withWrites());
-        ApiResponse response =
-                ReadApi.json(reads.json(service, self.document()).put(RedactedAccessLogPage.MARKS_LOG_REQUESTS, true));
+        // Without this field, a service of release 0.5.0 hides reads that have the purpose of a log request.
+        ApiResponse response = ReadApi.json(reads.json(service, self.document()).put("marksLogRequests", true));
         return reads.earlier() == 0
                 ? response
                 : response.with(

@@ -22,7 +22,6 @@ import health.countersign.member.report.ProposalStatusRenderer.Report;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Cancellation;
@@ -30,7 +29,6 @@ import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.audit.AuditLogTable;
-import health.countersign.store.audit.LegacyAuditLogMigration;
 import health.countersign.store.ledger.MissingContentTable;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -57,8 +55,7 @@ record ReadApi(
         ProposalStatusRenderer proposals,
         CardJsonRenderer cards,
         CardResponseWriter responses,
-        AccessAuditor auditor,
-        PrivacyMode privacy) {
+        AccessAuditor auditor) {
 
     void mount(Router router) {
         router.get("/v1/catalogue").handler(this::catalog);
@@ -196,11 +193,6 @@ record ReadApi(
                 .onFailure(context::fail);
     }
 
-    /**
-     * Responds with a card's access audit log. Another replica may still be running Countersign's first release, which
-     * writes audit entries to a legacy table. This method therefore first moves the card's entries from that table into
-     * the log.
-     */
     private void reads(RoutingContext context) {
         CardReadPolicy reader = CardReadPolicy.of(context, self.id());
         CardId card = RequestParameterParser.card(context);
@@ -214,8 +206,7 @@ record ReadApi(
                 })
                 .compose(visible -> !visible
                         ? Future.failedFuture(Problems.notFound())
-                        : store.update(session -> new LegacyAuditLogMigration(session).migrate(card)))
-                .compose(v -> store.read(session -> page.read(session, card, reader.isPatient(), privacy)))
+                        : store.read(session -> page.read(session, card, reader.isPatientScoped())))
                 .compose(response ->
                         auditor.record(reader.caller(), card, "reads", purpose).map(response))
                 .compose(response -> response.send(context))

@@ -91,11 +91,14 @@ record SubmitApi(
         byte[] body = JsonBodyParser.bytes(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         ErasedDataCheckMode registration = RequestParameterParser.registration(context);
-        return store.compute(() -> reader.apply(body))
+        return pipeline.submitter()
+                .gate()
+                .admit()
+                .compose(v -> store.compute(() -> reader.apply(body)))
                 .compose(request -> pipeline.citations()
                         .forRequest(purpose, Cancellation.of(context), Cancellation.NEVER, caller.requestTime())
                         .complete(request.submission())
-                        .compose(new InheritedLabelApplier(self, store, files, caller)::apply)
+                        .compose(new InheritedLabelApplier(store, files, caller)::apply)
                         .compose(inherited -> spreadLabels(inherited, caller, purpose))
                         .compose(completed -> new DuplicateCardWarningDecorator(store, caller)
                                 .around(
@@ -149,7 +152,12 @@ record SubmitApi(
                 .submit(group, writes.audited(labeled::companions), registration, (session, outboxRecord) -> {
                     request.registerResubmission(session, outboxRecord);
                     signed.set(SubmissionResult.withLinkedCards(
-                            self, session, pipeline.submitter(), submission, outboxRecord));
+                            self,
+                            session,
+                            pipeline.submitter(),
+                            submission,
+                            outboxRecord,
+                            writes.clock().instant()));
                     writes.recordGroup(session, group, outboxRecord.change());
                     signed.get()
                             .linked()

@@ -147,6 +147,7 @@ responses:
       - `restriction-violated`: the handover, Consent or link contradicts a restriction that the patient has placed.
       - `restricted-entry-foreign`: the change restricts another organization's entry, or updates its restricted entry.
       - `emergency-rewritten`: the change alters the Consent of an emergency access, which can only be ended.
+      - `consent-derived`: the change alters a Consent that the service maintains to enforce another one.
       - `idempotency-running`: the first request with this `Idempotency-Key` is still in progress. Retry later.
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/MendableProblem"}}}
   CheckProgress:
@@ -163,7 +164,6 @@ responses:
     content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
   CheckUnprocessable:
     description: |
-      - `amendment-missing`: the protocol feature `checks` is not enabled.
       - `payee-unknown`: the payee or its billing office is uncertain. Name them in `payee`.
       - `policy-unsatisfiable`: no other party of the check is still a member.
       - `check-refused`: the other parties of the check have refused the change.
@@ -184,8 +184,7 @@ responses:
       - `sections-mixed`: the entries belong to more than one section. Send one change for each section.
       - `patient-erased`, `entry-erased`: this patient or entry was erased earlier. If the data was collected again
         after the erasure, send `registration=new`.
-      - `card-not-handed-over`: one of the new parties is not a consortium member, or the consortium has not adopted its
-        first amendment.
+      - `card-not-handed-over`: one of the new parties is not a consortium member.
       - `card-not-opened`: the first change of a card may contain only entries of the `identity` section, and `parties`
         may list only consortium members.
       - `policy-unsatisfiable`: the section's endorsement policy requires approvals that the parties of this card cannot
@@ -208,6 +207,9 @@ responses:
       - `method-not-allowed` (405): the `Allow` header lists the methods that this path supports.
       - `unsupported-media-type` (415): send `Content-Type: application/json`.
       - `too-large` (413, 414, 431): the request is too large. Split a large change into several smaller ones.
+
+      A write fails with `amendment-missing` (503) while the consortium lacks a protocol feature. Send it again after
+      the members have run `countersign consortium amend`.
 
       For the following errors, retry the same request. If the response has a `Retry-After` header, wait that long
       first.

@@ -353,7 +353,7 @@ paths:
         - name: after
           in: query
           description: The value of `next` from the previous page.
-          schema: {type: string, pattern: '^([0-9a-f-]{36}|[A-Za-z0-9_-]{86}={0,2})$'}
+          schema: {type: string, pattern: '^[A-Za-z0-9_-]{86}={0,2}$'}
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Purpose"
       responses:
@@ -623,7 +623,7 @@ paths:
         - name: after
           in: query
           description: The value of `next` from the previous page.
-          schema: {type: string, pattern: '^([0-9a-f-]{36}|[A-Za-z0-9_-]{86}={0,2})$'}
+          schema: {type: string, pattern: '^[A-Za-z0-9_-]{86}={0,2}$'}
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Purpose"
       responses:
@@ -972,8 +972,6 @@ paths:
 
         Linked cards of the same person are handed over too, each by a separate change that is listed in
         `linkedChanges`. The `warnings` field reports the cards that were left out.
-
-        Handovers are available after the consortium has adopted its first amendment.
       security: [{token: ["cards:write"]}]
       parameters:
         - $ref: "#/components/parameters/IdempotencyKey"
@@ -1022,13 +1020,11 @@ paths:
         service when that Consent is committed, and is locked when the access ends. If the patient has restricted
         sharing with this organization, the request fails with 403 (`sharing-restricted`).
 
-        With `auth.privacy: strict`, the caller must be a person with the scope `emergency:request`, and the reason must
-        consist of words. Otherwise, the scope `cards:read` is sufficient.
+        The caller must be a person with the scope `emergency:request`, and the reason must consist of words.
 
-        This operation is available only to organizations that may read the `medical` section. The consortium must have
-        adopted its first amendment; otherwise, the request fails with 422 (`amendment-missing`). The services of other
+        This operation is available only to organizations that may read the `medical` section. The services of other
         organizations call this operation with the scope `emergencies:write`.
-      security: [{token: ["emergency:request"]}, {token: ["cards:read"]}]
+      security: [{token: ["emergency:request"]}]
       requestBody:
         required: true
         content:
@@ -1215,9 +1211,8 @@ paths:
 
         This operation is available only to organizations that may read the `medical` section. The services of other
         organizations call it with the scope `emergencies:write`. The rate limit per 10 minutes is 30 queries from each
-        of a service's own users and 60 queries from each other member. With `auth.privacy: strict`, users need the
-        scope `emergency:request`.
-      security: [{token: ["emergency:request"]}, {token: ["cards:read"]}]
+        of a service's own users and 60 queries from each other member.
+      security: [{token: ["emergency:request"]}]
       requestBody:
         required: true
         content:
@@ -1283,8 +1278,8 @@ paths:
         All holders then delete the content of the section or card.
 
         Only a party that may write the section can propose its erasure. To erase the whole card, the party must be
-        allowed to write the `identity` section. The request fails with 422 if the consortium has not adopted its first
-        amendment (`amendment-missing`), or if the section was never written (`nothing-to-erase`).
+        allowed to write the `identity` section. The request fails with 422 if the section was never written
+        (`nothing-to-erase`).
 
         Each linked card of the same person gets its own erasure, which the holders of that card approve or refuse
         separately. The response lists these cards in `linked`. The `flags` field reports further cards that the request
@@ -1489,10 +1484,8 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 999}
         - name: writes
           in: query
-          description: |
-            Whether the entries of submitted changes are included. The default is true if the service's setting
-            `auth.privacy` is `strict`, and false otherwise.
-          schema: {type: boolean}
+          description: Whether the entries of submitted changes are included.
+          schema: {type: boolean, default: true}
         - $ref: "#/components/parameters/Purpose"
       responses:
         "200":
@@ -1923,8 +1916,7 @@ paths:
         - name: writes
           in: query
           description: |
-            Also returns writes and requests for the log, and adds `action` and `actor` to each entry. An organization
-            that runs an older release returns only reads, without these fields.
+            Also returns writes and requests for the log, and adds `action` and `actor` to each entry.
           schema: {type: boolean, default: false}
         - name: earlier
           in: query
@@ -1948,7 +1940,7 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "502":
           description: |
-            `no-answer`: the other organization's service is unavailable, or does not support this operation yet. This
+            `no-answer`: the other organization's service is unavailable, or refused the request. This
             error does not mean that nobody has read the card there.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -2081,7 +2073,7 @@ paths:
         a party of the card, and must be allowed either to read the entry's section or to write claims. Each citation is
         recorded in the audit log. A restricted entry is treated as if it did not exist.
 
-        With `auth.privacy: strict`, an organization that cannot read the entry's section gets only Encounters and the
+        An organization that cannot read the entry's section gets only Encounters and the
         entries of the visit that `encounter` names. It also gets a prescription or a dispense that it requests by
         reference. Other requests fail with 403 (`outside-billed-visit`).
       security: [{token: ["citations:read"]}]

@@ -56,7 +56,7 @@ Report:
           reasons: {type: array, items: {$ref: "#/components/schemas/Finding"}}
           at: {$ref: "#/components/schemas/StepAt"}
     parties:
-      description: The organizations that receive the change. Releases before 0.5.0 do not report them.
+      description: The organizations that receive the change. Absent once the change is committed.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
     awaiting: {$ref: "#/components/schemas/Awaiting"}
@@ -269,7 +269,7 @@ NamelessReads:
   required: [organization, reads, earlier]
   properties:
     marksLogRequests:
-      description: Shows other services that requests for this log are not reported as reads. Older releases omit it.
+      description: Always true. Tells a service of release 0.5.0 that requests for this log are not reported as reads.
       type: boolean
     organization:
       description: The organization at whose service the card was read.
@@ -428,6 +428,10 @@ Consortium:
           type: object
           additionalProperties: true
         seal: {type: string, description: The policy that states which organizations must sign a transaction.}
+        forms:
+          description: The protocol features that the founders enabled. Absent if the consortium was founded without any.
+          type: array
+          items: {type: string}
     signatures: {$ref: "#/components/schemas/MemberSignatures"}
     lanes:
       description: The id of the first transaction of each lane.

@@ -149,7 +149,8 @@ Submitted:
     warnings:
       description: >-
         The reasons why the person may have cards that this change does not cover. The code `label-inherited` means that
-        an entry is restricted, because it repeats a restricted fact.
+        an entry is restricted, because it repeats a restricted fact. The codes `refusal-applied` and
+        `refusal-applied-stricter` report the restrictions that enforce a Consent.
       type: array
       items:
         type: object
@@ -159,8 +160,8 @@ Submitted:
           message: {type: string}
           entry:
             description: >-
-              The entry of this change, as `Type/id`, that a warning about labels is for. The code of such a warning
-              starts with `label-`.
+              The entry of this change, as `Type/id`, that a warning is for, if its code starts with `label-` or
+              `refusal-`.
             type: string
           organizations:
             description: For `label-not-retroactive`, the organizations that already have an earlier version.
@@ -359,6 +360,23 @@ Entry:
       description: For an enforced Consent that restricts sharing, the excluded organizations. Empty for an opt-out.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
+    refusal:
+      description: For a Consent that refuses sharing, the restrictions that enforce it now or later.
+      type: object
+      required: [stricter, guardians, restrictions]
+      properties:
+        stricter: {type: boolean, description: Whether the restrictions withhold more than the Consent asks for.}
+        guardians: {type: array, items: {type: string}, description: The guardians who cannot read the record now.}
+        restrictions:
+          type: array
+          items:
+            type: object
+            required: [excluded]
+            properties:
+              excluded: {type: array, items: {$ref: "#/components/schemas/OrganizationId"}, description: Empty for an opt-out.}
+              from: {type: string, format: date-time}
+              until: {type: string, format: date-time, description: Exclusive.}
+    derivedFrom: {type: string, description: "For a derived Consent, the id of the Consent that it enforces."}
     remarks: {type: array, items: {$ref: "#/components/schemas/Remark"}}
     resource: {$ref: "#/components/schemas/Resource"}
 UnconfirmedEntry:
@@ -389,7 +407,7 @@ UnconfirmedEntry:
 Restricted:
   description: |
     The confidentiality level of the change that wrote this version, if that change limits its readers. `N` excludes only
-    other insurers. In the privacy mode `legacy`, such a change can also have entries with a lower label or without one.
+    other insurers. A change of release 0.5.0 or earlier can also have entries with a lower label or without one.
   type: string
   enum: ["N", "R", "V"]
 At:

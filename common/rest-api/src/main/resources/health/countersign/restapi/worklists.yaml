@@ -60,7 +60,7 @@ GatewayMessages:
   type: object
   required: [messages]
   properties:
-    total: {type: integer, description: The number of messages on all pages. Earlier gateway releases omit it.}
+    total: {type: integer, description: The number of messages on all pages. Absent in a search by `number`.}
     unreviewed: {type: integer, description: "The number of delivered messages that await a review, whatever the filter."}
     incomplete: {type: string, description: The reason why a search by `number` may have missed messages.}
     messages: {type: array, items: {$ref: "#/components/schemas/GatewayMessage"}}

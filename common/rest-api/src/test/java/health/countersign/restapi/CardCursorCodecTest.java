@@ -26,16 +26,12 @@ class CardCursorCodecTest {
     }
 
     @Test
-    void acceptsTheCursorOfAnEarlierRelease() {
-        assertThat(codec.decode(card.value())).isEqualTo(card);
-    }
-
-    @Test
     void rejectsAlteredAndForeignCursors() {
         String otherList = new CardCursorCodec(key, "visits").encode(card);
         String otherService = new CardCursorCodec(Bytes.random(32).array(), "receivables").encode(card);
 
-        for (String cursor : List.of("", "not a cursor", "AAAA" + codec.encode(card), otherList, otherService)) {
+        for (String cursor :
+                List.of("", "not a cursor", card.value(), "AAAA" + codec.encode(card), otherList, otherService)) {
             assertThatThrownBy(() -> codec.decode(cursor)).isInstanceOf(IllegalArgumentException.class);
         }
     }

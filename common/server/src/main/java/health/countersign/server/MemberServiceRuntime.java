@@ -44,6 +44,7 @@ import health.countersign.member.report.FindingCatalog;
 import health.countersign.member.report.ProposalStatusRenderer;
 import health.countersign.member.restriction.ClaimRestrictionProposer;
 import health.countersign.member.restriction.RestrictionChangeProposer;
+import health.countersign.member.restriction.StoredRefusalScanner;
 import health.countersign.member.reviewer.BrokerTimeRequestResponder;
 import health.countersign.member.reviewer.ReviewHandler;
 import health.countersign.member.reviewer.Reviewer;
@@ -67,7 +68,6 @@ import health.countersign.platform.auth.GatewayLocation;
 import health.countersign.platform.auth.MemberUrlAndTokenKeyRegistry;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
 import health.countersign.platform.auth.PeerServiceCallSettings;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.GatewayClient;
 import health.countersign.platform.log.EventConsumer;
@@ -123,7 +123,6 @@ public final class MemberServiceRuntime {
             InstantSource clock,
             Optional<PeerServiceCallSettings> outbound,
             FhirSettings fhir,
-            PrivacyMode privacy,
             InstallationReporters installation,
             Optional<AttachmentLocationSettings> attachments,
             GatewayLocation gateway,
@@ -205,7 +204,7 @@ public final class MemberServiceRuntime {
     }
 
     private ProposalSigner signer(RuleSet rules, ParsedEntryCache resources) {
-        SecurityLabelPolicy labels = new SecurityLabelPolicy(rules, dependencies.privacy());
+        SecurityLabelPolicy labels = new SecurityLabelPolicy(rules);
         return new ProposalSigner(self, resources, labels, dependencies.clock(), dependencies.log()::brokerTime);
     }
 
@@ -224,8 +223,7 @@ public final class MemberServiceRuntime {
                 dependencies.clock(),
                 new ProposalStatusRenderer(self, new FindingCatalog(rules.catalog())),
                 files,
-                new AccessAuditor(store, dependencies.clock()),
-                dependencies.privacy());
+                new AccessAuditor(store, dependencies.clock()));
     }
 
     private MemberApiRouter restApi(SharedApiDependencies context) {
@@ -272,18 +270,12 @@ public final class MemberServiceRuntime {
                 .onSuccess(started -> {
                     consumer = started;
                     startupOffsets.setConsumer(started);
-                    failedProposalRetryScheduler.start(periodicTasks);
                     reviews.start(periodicTasks);
-                    cardLinker.start(periodicTasks);
                     BooleanSupplier caughtUp = () -> readiness.state() == ReadModelReadiness.State.CURRENT;
                     keys.start(group + ".keys", caughtUp);
-                    new RestrictionChangeProposer(self, store, submitter, dependencies.clock())
-                            .start(periodicTasks, caughtUp);
-                    new ClaimRestrictionProposer(self, store, submitter, citations, dependencies.clock())
-                            .start(periodicTasks, caughtUp);
+                    submitter.gate().awaitOpen(periodicTasks).onSuccess(open -> startWriters(caughtUp));
+                    new StoredRefusalScanner(self, store, dependencies.clock()).start(periodicTasks, caughtUp);
                     new ReceivableIndexRefresher(self, store, dependencies.clock()).start(periodicTasks, caughtUp);
-                    new DirectorySharingTask(self, store, submitter, dependencies.clock())
-                            .start(periodicTasks, caughtUp);
                     new CheckTaskRunner(new CheckDependencies(self, store, submitter, files, dependencies.clock()))
                             .start(periodicTasks, caughtUp);
                     amendments.start();
@@ -297,6 +289,16 @@ public final class MemberServiceRuntime {
                     retransmitter.start(started::lanes);
                 })
                 .mapEmpty();
+    }
+
+    /** Starts the tasks that only propose changes. Until then, their work stays queued in the database. */
+    private void startWriters(BooleanSupplier caughtUp) {
+        failedProposalRetryScheduler.start(periodicTasks);
+        cardLinker.start(periodicTasks);
+        new RestrictionChangeProposer(self, store, submitter, dependencies.clock()).start(periodicTasks, caughtUp);
+        new ClaimRestrictionProposer(self, store, submitter, citations, dependencies.clock())
+                .start(periodicTasks, caughtUp);
+        new DirectorySharingTask(self, store, submitter, dependencies.clock()).start(periodicTasks, caughtUp);
     }
 
     /**
@@ -324,7 +326,7 @@ public final class MemberServiceRuntime {
         MemberApiRouter.mountPage(router);
         api.mountOpen(router);
         fhir.mountOpen(router, smart);
-        new RecordPage(self.id(), smart, dependencies.privacy()).mount(router);
+        new RecordPage(self.id(), smart).mount(router);
     }
 
     /** Mounts the organization's endpoints on a router that has already authenticated its callers. */
@@ -419,7 +421,8 @@ public final class MemberServiceRuntime {
             Epoch previous = self.epochs().at(epoch.version() - 1).epoch();
             ConsortiumDocument before = previous.document();
             if (epoch.allows(ProtocolFeature.RESTRICTIONS)
-                    && !previous.features().equals(epoch.features())) {
+                    && !(previous.features().equals(epoch.features())
+                            && previous.members().equals(epoch.members()))) {
                 new RestrictionCheckQueue(session)
                         .scheduleCardsWithConsents(
                                 card -> self.lane(card) == lane,

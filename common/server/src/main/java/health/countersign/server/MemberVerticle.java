@@ -14,7 +14,6 @@ import health.countersign.member.readmodel.ReadModelReadiness;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.CdsClientAuthenticator;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.HttpServerFactory;
@@ -87,7 +86,8 @@ public final class MemberVerticle extends VerticleBase {
         return vertx.executeBlocking(() -> keys = new ServiceKeys(vertx, settings.keySource(), platform.metrics()))
                 .compose(ServiceKeys::load)
                 .compose(ring -> vertx.executeBlocking(() -> open(ring)))
-                .compose(self -> Authenticator.open(vertx, settings.auth(), platform.clock())
+                .compose(self -> Authenticator.open(
+                                vertx, settings.auth().withDefaultOrganization(self.id()), platform.clock())
                         .compose(authenticator -> CdsClientAuthenticator.open(
                                         vertx,
                                         settings.cdsHooks(),
@@ -152,11 +152,6 @@ public final class MemberVerticle extends VerticleBase {
                 .addKeyValue("organization", settings.organization())
                 .addKeyValue("ed25519", ed25519.provider())
                 .log("loaded the organization's keys");
-        if (settings.auth().privacy() == PrivacyMode.LEGACY) {
-            LOG.atWarn()
-                    .log("the strict privacy rules for emergency access, citations and security labels are off;"
-                            + " set 'auth.privacy: strict' when your clients are ready");
-        }
         LocalMember self = new LocalMember(
                 settings.organization(),
                 ring,
@@ -229,7 +224,6 @@ public final class MemberVerticle extends VerticleBase {
                 platform.clock(),
                 settings.auth().outbound(),
                 settings.fhir(),
-                settings.auth().privacy(),
                 new InstallationReporters(
                         new CertificateExpiryReporter(settings.http(), settings.kafka()),
                         new SecurityReporter(settings, ledger::software, () -> keys.custody(self))::report,

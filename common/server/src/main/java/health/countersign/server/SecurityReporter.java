@@ -3,8 +3,7 @@ package health.countersign.server;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.LocalTokenIssuer;
-import health.countersign.platform.auth.PrivacyMode;
-import health.countersign.restapi.SecurityCheck;
+import health.countersign.platform.operations.SecurityCheck;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +33,6 @@ record SecurityReporter(
                 .compose(software -> keyCustody
                         .get()
                         .map(custody -> List.of(
-                                privacy(),
                                 tls.api(),
                                 tls.kafka(),
                                 tls.database(),
@@ -42,12 +40,6 @@ record SecurityReporter(
                                 issuer(),
                                 keys(custody),
                                 ledger(software))));
-    }
-
-    private SecurityCheck privacy() {
-        return settings.auth().privacy() == PrivacyMode.STRICT
-                ? SecurityCheck.ok("privacy", "The strict privacy rules are enforced.")
-                : SecurityCheck.unsafe("privacy", "The privacy mode is legacy. Set 'auth.privacy: strict'.");
     }
 
     private SecurityCheck issuer() {
@@ -78,8 +70,7 @@ record SecurityReporter(
     private boolean actsForOwnOrganization(AuthSettings.Issuer issuer) {
         return issuer.organization()
                 .map(settings.organization()::equals)
-                .orElseGet(() -> issuer.organizations().isEmpty()
-                        || issuer.organizations().contains(settings.organization()));
+                .orElseGet(() -> issuer.organizations().contains(settings.organization()));
     }
 
     private static SecurityCheck keys(KeyCustody custody) {

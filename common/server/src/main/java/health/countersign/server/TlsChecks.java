@@ -1,21 +1,20 @@
 package health.countersign.server;
 
+import health.countersign.network.Loopback;
+import health.countersign.platform.log.KafkaTransport;
+import health.countersign.platform.operations.SecurityCheck;
 import health.countersign.platform.settings.Secret;
-import health.countersign.restapi.SecurityCheck;
 import health.countersign.store.engine.AttachmentLocationSettings;
+import health.countersign.store.engine.PostgresUrl;
 import java.net.URI;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Checks which connections of a member service use TLS. Details name settings, because URLs can contain secrets. */
 record TlsChecks(MemberSettings settings) {
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
     private static final Pattern TLS_SCHEME = Pattern.compile("(?i)https|wss");
 
     SecurityCheck api() {
@@ -28,14 +27,12 @@ record TlsChecks(MemberSettings settings) {
     }
 
     SecurityCheck kafka() {
-        String protocol = kafkaProperty("security.protocol").orElse("PLAINTEXT");
-        if (!protocol.toUpperCase(Locale.ROOT).endsWith("SSL")) {
+        if (!KafkaTransport.usesTls(settings.kafka().client())) {
             return SecurityCheck.unsafe(
                     "kafka-tls", "Kafka is used without TLS. Set 'security.protocol: SSL' under 'kafka.client'.");
         }
-        return kafkaProperty("ssl.endpoint.identification.algorithm")
-                        .filter(String::isEmpty)
-                        .isPresent()
+        Secret hostCheck = settings.kafka().client().get("ssl.endpoint.identification.algorithm");
+        return hostCheck != null && hostCheck.reveal().isBlank()
                 ? SecurityCheck.unsafe(
                         "kafka-tls",
                         "The brokers' host names are not verified. Remove 'ssl.endpoint.identification.algorithm'"
@@ -43,35 +40,20 @@ record TlsChecks(MemberSettings settings) {
                 : SecurityCheck.ok("kafka-tls", "Connections to Kafka use TLS.");
     }
 
-    private Optional<String> kafkaProperty(String name) {
-        return Optional.ofNullable(settings.kafka().client().get(name))
-                .map(Secret::reveal)
-                .map(String::strip);
-    }
-
     SecurityCheck database() {
         return settings.store()
                 .postgres()
-                .map(postgres -> postgres(postgres.url()))
+                .map(postgres -> postgres(new PostgresUrl(postgres.url())))
                 .orElseGet(() -> SecurityCheck.ok("database-tls", "SQLite uses no network connection."));
     }
 
-    private static SecurityCheck postgres(String url) {
-        Map<String, String> parameters = new HashMap<>();
-        for (String parameter : url.substring(url.indexOf('?') + 1).split("&", -1)) {
-            String[] parts = parameter.split("=", 2);
-            parameters.put(parts[0], parts.length == 2 ? parts[1] : "true");
-        }
-        // For the JDBC driver, ssl=true without a mode means verify-full.
-        boolean verified = parameters.containsKey("sslmode")
-                ? "verify-full".equalsIgnoreCase(parameters.get("sslmode"))
-                : Boolean.parseBoolean(parameters.get("ssl"));
-        if (!verified) {
+    private static SecurityCheck postgres(PostgresUrl url) {
+        if (!url.verifiesServer()) {
             return SecurityCheck.unsafe(
                     "database-tls",
                     "PostgreSQL is used without verified TLS. Set 'sslmode=verify-full' in 'store.postgres.url'.");
         }
-        return parameters.containsKey("sslfactory") || parameters.containsKey("sslhostnameverifier")
+        return url.hasCustomVerification()
                 ? SecurityCheck.unknown(
                         "database-tls",
                         "'store.postgres.url' names a class for TLS. Check that it verifies the server.")
@@ -117,6 +99,6 @@ record TlsChecks(MemberSettings settings) {
     }
 
     static boolean isLoopback(URI url) {
-        return url.getHost() != null && LOOPBACK.matcher(url.getHost()).matches();
+        return Loopback.contains(url.getHost());
     }
 }

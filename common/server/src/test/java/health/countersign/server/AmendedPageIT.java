@@ -22,8 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the patient record page in a real browser. The setup amends the consortium document, because features such as
- * consents require an amendment. At the start, no card is shared with the clinic.
+ * Tests the patient record page in a real browser, across an amendment. At the start, no card is shared with
+ * the clinic.
  */
 @LongRunning
 class AmendedPageIT extends MemberApiTestBase {

@@ -44,7 +44,7 @@ class AmendmentApiIT {
 
     @BeforeAll
     static void start() throws Exception {
-        consortium = new EmbeddedConsortium(directory);
+        consortium = EmbeddedConsortium.withoutFeatures(directory);
         consortium.start(OWN);
         history = ConsortiumHistory.of(consortium.foundingResult.consortium(), List.of(), Ed25519.preferred());
     }
@@ -53,7 +53,7 @@ class AmendmentApiIT {
     void reportsSecurityChecksOnlyToItsOwnOrganization() throws Exception {
         String path = "/v1/consortium/status?security=true";
 
-        assertThat(get(path).getJsonArray("security").encode()).contains("strict privacy rules", "embedded ledger");
+        assertThat(get(path).getJsonArray("security").encode()).contains("embedded ledger", "mllp-tls");
         assertThat(get("/v1/consortium/status").containsKey("security")).isFalse();
         assertThat(await(consortium.get(OWN, "clinic", path)).statusCode()).isEqualTo(403);
         assertThat(await(consortium.anonymous(OWN, HttpMethod.GET, path).send()).statusCode())
@@ -110,14 +110,25 @@ class AmendmentApiIT {
     }
 
     @Test
-    void statusCountsPendingChangesByAwaitedReviewers() throws Exception {
-        JsonObject patient = JsonObject.of("resourceType", "Patient", "id", "p1");
-        post("/v1/cards", JsonObject.of("reason", "new", "entries", JsonArray.of(JsonObject.of("resource", patient))));
+    void statusCountsPendingChangesByAwaitedReviewers(@TempDir Path ownDirectory) throws Exception {
+        // The shared consortium lacks the protocol features, so it refuses writes.
+        EmbeddedConsortium writable = new EmbeddedConsortium(ownDirectory);
+        try {
+            writable.start(OWN);
+            JsonObject entry = JsonObject.of("resource", JsonObject.of("resourceType", "Patient", "id", "p1"));
+            await(writable.post(OWN, "/v1/cards", JsonObject.of("reason", "new", "entries", JsonArray.of(entry))));
 
-        JsonArray waiting = until(() -> get("/v1/consortium/status").getJsonArray("waiting"), list -> !list.isEmpty());
+            JsonArray waiting = until(
+                    () -> await(writable.get(OWN, OWN, "/v1/consortium/status"))
+                            .bodyAsJsonObject()
+                            .getJsonArray("waiting"),
+                    list -> !list.isEmpty());
 
-        assertThat(waiting.getJsonObject(0).getJsonArray("awaiting")).containsExactly("clinic", "hospital-b");
-        assertThat(waiting.getJsonObject(0).getInteger("changes")).isOne();
+            assertThat(waiting.getJsonObject(0).getJsonArray("awaiting")).containsExactly("clinic", "hospital-b");
+            assertThat(waiting.getJsonObject(0).getInteger("changes")).isOne();
+        } finally {
+            writable.close();
+        }
     }
 
     private static JsonObject signed(Amendment amendment, String by) throws IOException {

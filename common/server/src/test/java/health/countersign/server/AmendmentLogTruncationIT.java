@@ -50,7 +50,7 @@ class AmendmentLogTruncationIT {
 
     @BeforeEach
     void start() throws Exception {
-        consortium = new EmbeddedConsortium(directory);
+        consortium = EmbeddedConsortium.withoutFeatures(directory);
         consortium.start(OWN);
         amendment = signedAmendment();
     }

@@ -7,7 +7,6 @@ import health.countersign.fhirapi.warning.WarningsApi;
 import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiRouteLister;
 import health.countersign.restapi.MemberApiRouter;
 import io.vertx.core.Vertx;
@@ -33,8 +32,7 @@ class ApiDocumentTest {
     /** Returns an API with just enough dependencies to mount its routes. */
     static MemberApiRouter api(LocalMember self) {
         SubmissionComponents pipeline = new SubmissionComponents(null, null);
-        SharedApiDependencies context =
-                new SharedApiDependencies(self, null, pipeline, null, null, null, null, null, PrivacyMode.STRICT);
+        SharedApiDependencies context = new SharedApiDependencies(self, null, pipeline, null, null, null, null, null);
         return new MemberApiRouter(
                 context, new MemberApiRouter.RemoteClients(null, null, null), null, null, null, null);
     }

@@ -50,20 +50,9 @@ class AttachmentsIT extends MemberApiTestBase {
     private static final String SCANNED = UUID.randomUUID().toString();
     private static final String STRANGER = UUID.randomUUID().toString();
 
-    private HttpResponse<Buffer> beforeTheAmendment;
-
     @BeforeAll
-    void makeTheFirstAmendment() throws Exception {
-        open("early");
-        beforeTheAmendment = write("DocumentReference", document("early", inline(600_000)));
-        amend();
+    void stopClinic() {
         consortium.stop("clinic");
-    }
-
-    @Test
-    void largeAttachmentRequiresAmendment() {
-        expect(422, beforeTheAmendment);
-        assertThat(beforeTheAmendment.bodyAsString()).contains("amendment-missing", "Attachments are not enabled");
     }
 
     @Test

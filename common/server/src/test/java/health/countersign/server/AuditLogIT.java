@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.fhir.ValidationIssue;
 import health.countersign.hapi.BaseProfileValidator;
-import health.countersign.platform.auth.PrivacyMode;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -34,8 +33,7 @@ class AuditLogIT extends MemberApiTestBase {
     private String patientToken;
 
     @BeforeAll
-    void enableHandoversAndPeerCalls() throws Exception {
-        amend();
+    void connectPeers() {
         restart(A);
     }
 
@@ -164,18 +162,13 @@ class AuditLogIT extends MemberApiTestBase {
     }
 
     @Test
-    void legacyModeListsWritesOnlyOnRequest() {
-        consortium.privacy = PrivacyMode.LEGACY;
-        restart(A);
-        try {
-            assertThat(writes(card)).isEmpty();
-            HttpResponse<Buffer> page = expect(200, get(A, "/v1/cards/" + card + "/reads?writes=true&limit=1"));
-            assertThat(textAt(page.bodyAsJsonObject(), "/reads/0/action")).isEqualTo("write");
-            assertThat(page.getHeader("link")).contains("&writes=true");
-        } finally {
-            consortium.privacy = PrivacyMode.STRICT;
-            restart(A);
-        }
+    void listsWritesUnlessTheRequestOmitsThem() {
+        String reads = "/v1/cards/" + card + "/reads";
+        assertThat(textAt(expect(200, get(A, reads)).bodyAsJsonObject(), "/reads/0/action"))
+                .isEqualTo("write");
+        HttpResponse<Buffer> page = expect(200, get(A, reads + "?writes=false&limit=1"));
+        assertThat(textAt(page.bodyAsJsonObject(), "/reads/0/action")).isEqualTo("read");
+        assertThat(page.getHeader("link")).contains("&writes=false");
     }
 
     private static void link(String from, String to) {

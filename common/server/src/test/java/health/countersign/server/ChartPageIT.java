@@ -11,7 +11,6 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
-import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.SampleDataLocator;
 import health.countersign.server.page.RecordPageDriver;
@@ -328,7 +327,6 @@ class ChartPageIT extends MemberApiTestBase {
 
     @Test
     void namesAndVerifiesAMedicationFromADirectory() throws Exception {
-        amend(AmendmentBuilder::enableSupportedFeatures);
         JsonObject medication = json("{resourceType: 'Medication', code: {text: 'Digoxin 0.125 mg'}}");
         String id = expect(201, post(HOSPITAL, "/fhir/Medication", medication))
                 .bodyAsJsonObject()

@@ -10,7 +10,6 @@ import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import io.vertx.core.Future;
@@ -41,19 +40,15 @@ class CheckIT extends MemberApiTestBase {
     private static final List<String> PARTIES = List.of(PAYER, OFFICE, HOSPITAL);
     private static final List<String> MEMBERS = List.of(PAYER, OFFICE, HOSPITAL, "hospital-b", "clinic");
 
-    private HttpResponse<Buffer> beforeTheAmendment;
     private String check;
     private String npi;
     private String card;
     private String claim;
 
     @BeforeAll
-    void enableChecks() throws Exception {
+    void connectParties() {
         PARTIES.forEach(consortium::keepPort);
         PARTIES.forEach(MemberApiTestBase::restart);
-        nextCheck();
-        beforeTheAmendment = store(PAYER, named(body(adjustment(5, "A"))));
-        amend(AmendmentBuilder::enableSupportedFeatures);
     }
 
     @BeforeEach
@@ -64,7 +59,6 @@ class CheckIT extends MemberApiTestBase {
 
     @Test
     void refusesChecksThatCannotBeStored() {
-        assertProblem(beforeTheAmendment, 422, "amendment-missing");
         assertProblem(store(PAYER, body(adjustment(5, "A"))), 422, "payee-unknown");
         expect(400, store(PAYER, named(body(adjustment(5, "A"))).put("total", 6)));
         expect(400, store(PAYER, named(body(adjustment(5, "A"))).put("date", "soon")));

@@ -4,7 +4,6 @@ import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.platform.auth.PrivacyMode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -80,7 +79,7 @@ class CitationIT extends MemberApiTestBase {
 
     /**
      * Checks that the audit log names the billed Encounter when a request for a citation (proof of a committed entry)
-     * has the {@code encounter} parameter. Clients from earlier releases do not send this parameter.
+     * has the {@code encounter} parameter.
      */
     @Test
     void auditsBilledEncounter() throws Exception {
@@ -137,19 +136,6 @@ class CitationIT extends MemberApiTestBase {
         assertThat(proposal("billing-office", billed).encode()).contains("support-uncited");
         assertThat(auditedReads("hospital-a", card))
                 .contains("citation " + change + " for Encounter/e1", "no citation of Condition/old");
-    }
-
-    @Test
-    void legacyModeServesCitationsThatNameNoVisit() throws Exception {
-        consortium.privacy = PrivacyMode.LEGACY;
-        restart("hospital-a");
-        try {
-            expect(200, getAs("billing-office", byReference("cited", "code")));
-            assertThat(auditedReads("hospital-a", card)).contains("citation " + change);
-        } finally {
-            consortium.privacy = PrivacyMode.STRICT;
-            restart("hospital-a");
-        }
     }
 
     @Test

@@ -64,11 +64,10 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
     private String card;
 
     @BeforeAll
-    void amendAndOpenBrowser() throws Exception {
+    void openBrowser() throws Exception {
         // The reviewers fetch files from the host, so they must know its address.
         restart(CLINIC);
         restart(HOSPITAL_B);
-        amend();
         chromium = Chromium.start();
     }
 

@@ -6,7 +6,6 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.fhir.warning.WarningIssues;
 import health.countersign.rules.resource.SecurityLabels;
 import io.vertx.core.Future;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests that clinical warnings reach REST and FHIR clients, and disclose only what each caller may read. */
@@ -28,11 +26,6 @@ class ClinicalWarningsIT extends MemberApiTestBase {
     private static final String OTHER = "hospital-b";
     private static final String SUBSTANCE = "Benzylpenicillin";
     private static final String OUTCOME = "return=OperationOutcome";
-
-    @BeforeAll
-    void enableRestrictions() throws Exception {
-        amend(AmendmentBuilder::enableSupportedFeatures);
-    }
 
     @Test
     void allergyFromAnotherHospitalOnALinkedCardReachesEveryResponse() {

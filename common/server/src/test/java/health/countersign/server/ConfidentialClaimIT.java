@@ -5,7 +5,6 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.rules.resource.SecurityLabels;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -31,8 +30,7 @@ class ConfidentialClaimIT extends MemberApiTestBase {
 
     /** Restarts the billing office, which knows only the addresses of the services that started before it. */
     @BeforeAll
-    void enableFeatures() throws Exception {
-        amend(AmendmentBuilder::enableSupportedFeatures);
+    void connectPeers() {
         restart(OFFICE);
     }
 

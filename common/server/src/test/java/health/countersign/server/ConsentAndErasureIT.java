@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the features that the consortium's first amendment enables: transactions across sections, consents, emergency
+ * Tests transactions across sections, consents, emergency
  * access and erasures.
  */
 class ConsentAndErasureIT extends MemberApiTestBase {
@@ -26,8 +26,7 @@ class ConsentAndErasureIT extends MemberApiTestBase {
     private static final String OUTSIDE = "clinic";
 
     @BeforeAll
-    void makeTheFirstAmendment() throws Exception {
-        amend();
+    void connectPeers() {
         restart(OUTSIDE);
     }
 
@@ -65,6 +64,41 @@ class ConsentAndErasureIT extends MemberApiTestBase {
         HttpResponse<Buffer> answer =
                 expect(422, transaction(patient("one"), patient("other").put("birthDate", "1999-09-09")));
         assertThat(answer.bodyAsString()).contains("Send one transaction per patient");
+    }
+
+    @Test
+    void bothApisReportTheRestrictionThatEnforcesARefusal() throws Exception {
+        JsonObject refusal = json("""
+{resourceType: 'Consent', id: 'refusal', status: 'active', patient: ?, category: [{text: 'privacy'}],
+ scope: {coding: [{code: 'patient-privacy'}]}, policyRule: {coding: [{code: 'OPTIN'}]},
+ provision: {type: 'deny', purpose: [{code: 'TREAT'}]}}
+""", reference("Patient/refuses"));
+
+        JsonObject response = expect(200, transaction(patient("refuses"), observation("before", "refuses"), refusal))
+                .bodyAsJsonObject();
+
+        assertThat(response.getJsonArray("entry")).hasSize(3);
+        assertThat(objectAt(response, "/entry/2/response/outcome").encode())
+                .contains("refusal-applied-stricter", "Applied as an opt-out");
+        String card =
+                read(OWN, "/v1/cards?patient=refuses").getJsonArray("cards").getString(0);
+        JsonObject stored = section(OWN, card, "consent").stream()
+                .map(JsonObject.class::cast)
+                .filter(entry -> !entry.containsKey("derivedFrom"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(stored.getJsonObject("refusal"))
+                .isEqualTo(json("{stricter: true, guardians: [], restrictions: [{excluded: []}]}"));
+        assertThat(read(OWN, "/fhir/Consent/" + stored.getString("id")).encode())
+                .contains("\"enforced\"", "refusal-applied-stricter");
+        until(() -> read("hospital-b", "/v1/cards/" + card).encode().contains("opted-out"));
+
+        JsonObject future = stored.getJsonObject("resource")
+                .put("provision", json("{provision: [{type: 'deny', period: {start: '2999'}}]}"));
+        JsonObject accepted = correct(OWN, card, future, stored.getString("version"));
+        assertThat(objectAt(accepted, "/warnings/0").encode()).contains("refusal-applied", "opt-out from 2999-01-01");
+        committed(OWN, accepted);
+        until(() -> !read("hospital-b", "/v1/cards/" + card).encode().contains("opted-out"));
     }
 
     @Test

@@ -18,6 +18,7 @@ import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Transaction;
+import health.countersign.member.FeaturelessFounding;
 import health.countersign.member.access.ApiScopes;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.identity.LocalMember;
@@ -32,7 +33,7 @@ import health.countersign.platform.auth.GatewayLocation;
 import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.PeerServiceCallSettings.Local;
-import health.countersign.platform.auth.PrivacyMode;
+import health.countersign.platform.auth.SingleIssuerSettingsFactory;
 import health.countersign.platform.http.ContractCheckingClientFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.log.EventLog;
@@ -99,9 +100,6 @@ final class EmbeddedConsortium {
     final BigchainDbLedger ledger;
     EventLog log;
 
-    /** The privacy mode of the members that start from now on. */
-    PrivacyMode privacy = PrivacyMode.STRICT;
-
     /** The CDS clients of the members that start from now on. */
     CdsHooksSettings cdsHooks = Settings.of(CdsHooksSettings.class, Map.of());
 
@@ -127,11 +125,23 @@ final class EmbeddedConsortium {
     }
 
     EmbeddedConsortium(Path directory, Function<OrganizationId, ReadModelDatabaseSettings> stores) throws Exception {
+        this(directory, stores, true);
+    }
+
+    /** Creates a consortium as release 0.5.0 founded it. It accepts no writes before an amendment. */
+    static EmbeddedConsortium withoutFeatures(Path directory) throws Exception {
+        return new EmbeddedConsortium(directory, inFiles(directory), false);
+    }
+
+    private EmbeddedConsortium(
+            Path directory, Function<OrganizationId, ReadModelDatabaseSettings> stores, boolean hasFeatures)
+            throws Exception {
         this.directory = directory;
         this.stores = stores;
         Ed25519 ed25519 = Ed25519.preferred();
         this.founding = new LocalConsortiumCreator(directory.resolve("consortium"), ed25519);
-        this.foundingResult = founding.found(FoundingTerms.localExample().withLanes(4));
+        FoundingTerms terms = FoundingTerms.localExample().withLanes(4);
+        this.foundingResult = hasFeatures ? founding.found(terms) : FeaturelessFounding.found(founding, terms);
         this.issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, WallClock.system());
         issuer.publish(directory.resolve("jwks.json"));
         this.node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory.resolve("ledger")), ed25519));
@@ -257,7 +267,7 @@ final class EmbeddedConsortium {
             ProposalSigner signer = new ProposalSigner(
                     self,
                     new ParsedEntryCache(),
-                    new SecurityLabelPolicy(rules(), PrivacyMode.STRICT),
+                    new SecurityLabelPolicy(rules()),
                     WallClock.system(),
                     () -> Instant.EPOCH);
             return database.write(session ->
@@ -294,7 +304,7 @@ final class EmbeddedConsortium {
                         Map.of("local", issuer()),
                         Optional.of(PeerServiceCallSettingsBuilder.of(
                                 members, new Local(ISSUER, directory.resolve("issuer.key")))),
-                        privacy,
+                        Optional.empty(),
                         GatewayLocation.NONE),
                 kafka(),
                 new MemberSettings.LedgerNodes(List.of(node.uri()), List.of(node.eventsUri()), Duration.ofSeconds(10)),
@@ -304,9 +314,9 @@ final class EmbeddedConsortium {
     }
 
     private AuthSettings.Issuer issuer() {
-        return Settings.of(
-                AuthSettings.Issuer.class,
-                Map.of("issuer", ISSUER, "jwks", directory.resolve("jwks.json").toString()));
+        return SingleIssuerSettingsFactory.auth(AUDIENCE, ISSUER, directory.resolve("jwks.json"))
+                .issuers()
+                .get("local");
     }
 
     private KafkaSettings kafka() {
@@ -320,7 +330,8 @@ final class EmbeddedConsortium {
                 defaults.gather(),
                 defaults.commitInterval(),
                 defaults.deliveryTimeout(),
-                defaults.client());
+                defaults.client(),
+                defaults.allowPlaintext());
     }
 
     /**

@@ -10,7 +10,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.member.access.ApiScopes;
 import health.countersign.member.emergency.EmergencyRateLimit;
 import health.countersign.member.restriction.RestrictionFixtures;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.store.Database;
 import health.countersign.store.audit.AuditLogTable;
@@ -39,8 +38,7 @@ class EmergencyAccessIT extends MemberApiTestBase {
     private String card;
 
     @BeforeAll
-    void enableConsents() throws Exception {
-        amend();
+    void connectPeers() {
         restart(CLINIC);
     }
 
@@ -50,21 +48,12 @@ class EmergencyAccessIT extends MemberApiTestBase {
     }
 
     @Test
-    void strictModeNeedsTheScopeAndAReasonButLegacyModeDoesNot() {
+    void needsTheScopeAndAReason() {
         String reader = consortium.personalToken(CLINIC, "receptionist", ApiScopes.READ);
         assertThat(expect(403, requestAccess(reader, card, "fall")).bodyAsString())
                 .contains("emergency:request");
         expect(403, send(reader, "/v1/patient-queries", new JsonObject()));
         expect(400, requestAccess(clinician("dr-strict"), card, "."));
-
-        consortium.privacy = PrivacyMode.LEGACY;
-        restart(CLINIC);
-        try {
-            expect(202, requestAccess(reader, card, "."));
-        } finally {
-            consortium.privacy = PrivacyMode.STRICT;
-            restart(CLINIC);
-        }
     }
 
     @Test
@@ -181,17 +170,8 @@ class EmergencyAccessIT extends MemberApiTestBase {
 
         assertThat(expect(429, forward(party, PARTY)).getHeader("retry-after")).isNotBlank();
         expect(202, forward(party, CLINIC));
-
-        consortium.privacy = PrivacyMode.LEGACY;
-        restart(party);
-        try {
-            expect(202, forward(party, PARTY));
-        } finally {
-            consortium.privacy = PrivacyMode.STRICT;
-            restart(party);
-            // The party now listens on another port, and the clinic reads the ports of its peers only when it starts.
-            restart(CLINIC);
-        }
+        // The party now listens on another port, and the clinic reads the ports of its peers only when it starts.
+        restart(CLINIC);
     }
 
     /** Adds recent requests for different cards to the audit log of a stopped party. */

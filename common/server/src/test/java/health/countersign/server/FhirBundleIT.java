@@ -217,11 +217,11 @@ class FhirBundleIT extends MemberApiTestBase {
     }
 
     @Test
-    void aTransactionIsOneChangeOrNothing() throws Exception {
+    void aTransactionIsForOnePatientAndAtomic() throws Exception {
         String patient = urn();
         String id = patient.substring(9);
         HttpResponse<Buffer> divided =
-                await(send(bundle("transaction", post(patient, person("Divided")), post(urn(), condition(patient)))));
+                await(send(bundle("transaction", post(patient, person("Divided")), post(urn(), person("Other")))));
         HttpResponse<Buffer> opened = await(send(bundle("transaction", post(patient, person("Whole")))));
         HttpResponse<Buffer> wrong = await(send(bundle(
                 "transaction", post(urn(), condition("Patient/" + id)), post(urn(), resource("Condition", "a", "b")))));

@@ -17,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -284,8 +285,11 @@ class FhirDefaultsIT extends MemberApiTestBase {
         Buffer empty = gzip(new byte[0]);
         IntStream.range(0, 100_000).forEach(member -> empties.appendBuffer(empty));
         String[] form = {"content-type", "application/x-www-form-urlencoded"};
+        // Random text stays too large after the change is compressed.
+        byte[] noise = new byte[780_000];
+        new Random(1).nextBytes(noise);
         String large = "{'resourceType':'Patient','birthDate':'1960-01-01','name':[{'family':'Large','text':'%s'}]}"
-                .formatted("a".repeat(800_000));
+                .formatted(Base64.getEncoder().encodeToString(noise));
 
         assertThat(expectBody(413, send(A, "POST /Patient", gzip(new byte[30_000_000]), "content-encoding", "gzip")))
                 .contains("decompressed", "http.body-limit");

@@ -144,11 +144,8 @@ class FhirIT extends MemberApiTestBase {
             """;
         JsonObject claim = new JsonObject(claimed.formatted(patient));
 
-        for (String organization : List.of("insurer", A)) {
-            HttpResponse<Buffer> refused =
-                    expect(403, await(send(organization, HttpMethod.POST, "/Claim", Map.of(), claim)));
-            assertThat(codeOf(refused)).isEqualTo("forbidden");
-        }
+        HttpResponse<Buffer> refused = expect(403, await(send("insurer", HttpMethod.POST, "/Claim", Map.of(), claim)));
+        assertThat(codeOf(refused)).isEqualTo("forbidden");
     }
 
     @Test

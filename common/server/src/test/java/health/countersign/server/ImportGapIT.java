@@ -125,7 +125,6 @@ class ImportGapIT extends MemberApiTestBase {
 
     @Test
     void erasureRemovesEarlierGapsButItsReplayKeepsLaterOnes() throws Exception {
-        amend();
         String card = open(patient);
         commit(OWN, card, observation("o1", patient));
         send(entry(invalid(flag(patient))));

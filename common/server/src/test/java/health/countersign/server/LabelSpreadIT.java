@@ -4,7 +4,6 @@ import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhir.value.OriginalLinks;
 import io.vertx.core.Future;
@@ -14,7 +13,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +24,6 @@ class LabelSpreadIT extends MemberApiTestBase {
 
     private String card;
     private String original;
-
-    @BeforeAll
-    void enableRestrictions() throws Exception {
-        amend(AmendmentBuilder::enableSupportedFeatures);
-    }
 
     @BeforeEach
     void storeOriginal() {

@@ -61,8 +61,12 @@ abstract class MemberApiTestBase {
 
     @BeforeAll
     void start() throws Exception {
-        consortium = new EmbeddedConsortium(directory, stores());
+        consortium = found();
         consortium.start();
+    }
+
+    EmbeddedConsortium found() throws Exception {
+        return new EmbeddedConsortium(directory, stores());
     }
 
     /** Returns the store settings for each organization's read model. */
@@ -245,12 +249,12 @@ abstract class MemberApiTestBase {
                 """, id, "Patient/" + patient);
     }
 
-    /** Adopts the first amendment to the consortium document, and waits until it is in effect at every member. */
+    /** Adopts version 2 of the consortium document, and waits until it is in effect at every member. */
     static void amend() throws Exception {
         amend(builder -> {});
     }
 
-    /** Makes the first amendment with further changes, such as enabling all protocol features. */
+    /** Adopts version 2 of the consortium document with the given changes. */
     static void amend(Consumer<AmendmentBuilder> changes) throws Exception {
         ConsortiumHistory history =
                 ConsortiumHistory.of(consortium.foundingResult.consortium(), List.of(), Ed25519.preferred());

@@ -6,7 +6,6 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.rules.resource.FhirJsonCodec;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -16,7 +15,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 
 /** Base class for tests of the PAS operations, with a request and a decision of our own. */
@@ -28,10 +26,7 @@ abstract class PasTestBase extends MemberApiTestBase {
     static final String PAS = PasProfileValidator.PROFILES;
 
     @BeforeAll
-    void enableFeatures() throws Exception {
-        patient = UUID.randomUUID().toString();
-        assertError(422, "amendment-missing", send(mri("too-early")));
-        amend(AmendmentBuilder::enableSupportedFeatures);
+    void restartPayer() {
         // The payer learns the hospital's address, from which it fetches large evidence.
         restart(PAYER);
     }

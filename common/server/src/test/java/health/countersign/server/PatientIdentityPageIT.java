@@ -39,9 +39,8 @@ class PatientIdentityPageIT extends MemberApiTestBase {
     private RecordPageDriver record;
 
     @BeforeAll
-    void amendAndOpenBrowser() throws Exception {
+    void openBrowser() throws Exception {
         restart(CLINIC);
-        amend();
         chromium = Chromium.start();
     }
 

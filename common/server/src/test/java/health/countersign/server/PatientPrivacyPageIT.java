@@ -49,11 +49,10 @@ class PatientPrivacyPageIT extends MemberApiTestBase {
     private String card;
 
     @BeforeAll
-    void amendAndOpenBrowser() throws Exception {
+    void openBrowser() throws Exception {
         // The clinic asks the parties in an emergency, and the host asks all holders for their audit logs.
         restart(CLINIC);
         restart(HOST);
-        amend();
         chromium = Chromium.start();
     }
 

@@ -6,7 +6,6 @@ import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.domain.OrganizationId;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.StorePart;
@@ -116,7 +115,6 @@ class QueryPlanIT extends MemberApiTestBase {
             "FROM restriction_checks",
             "FROM claim_checks",
             "FROM check_tasks",
-            "FROM resources WHERE tracked = 0",
             "FROM stale_receivable_cards WHERE token",
             "FROM erasures WHERE scrubbed = 0",
             "FROM loose_files",
@@ -134,7 +132,7 @@ class QueryPlanIT extends MemberApiTestBase {
 
     @Test
     void noStatementReadsAWholeTable() throws Exception {
-        amend(AmendmentBuilder::enableSupportedFeatures);
+        amend();
         importPatient("first");
         importPatient(patient);
         findPatients();

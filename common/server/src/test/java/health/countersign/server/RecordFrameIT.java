@@ -44,7 +44,6 @@ class RecordFrameIT extends MemberApiTestBase {
 
     @BeforeAll
     void createRecordAndOpenBrowser() throws Exception {
-        amend();
         card = register("amy", "Amy", "Baxter");
         JsonObject allergy = json("""
                 {resourceType: 'AllergyIntolerance', id: 'allergy', code: {text: 'Penicillin'},

@@ -7,6 +7,7 @@ import static health.countersign.server.page.RecordPageDriver.COUNTERSIGNED;
 import static health.countersign.server.page.RecordPageDriver.VERIFIED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -19,6 +20,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -113,8 +115,8 @@ class RecordPageIT extends MemberApiTestBase {
         assertThat(record.banner()).containsText(family);
         assertThat(record.section("Summary", "Current medications")).isVisible();
         assertThat(record.section("Sharing", "Access log")).containsText("patient request");
-        record.assertVerification("All 2 entries are " + VERIFIED, "Not verified: whether entries are missing");
-        assertThat(record.badge()).containsText("Signatures partly verified");
+        record.assertVerification("All 2 entries are " + VERIFIED, "No entries are missing.");
+        assertThat(record.badge()).containsText("Signatures verified");
         checkAccessibility();
         assertThat(status(token, "/v1/cards/" + card + "/history")).isEqualTo(200);
         assertThat(status(token, "/v1/cards/" + stranger)).isEqualTo(404);
@@ -269,11 +271,6 @@ class RecordPageIT extends MemberApiTestBase {
         assertThat(record.verificationAlert()).containsText("1 of 2 entries do not match the ledger");
         assertThat(record.verificationAlert()).containsText("✕ Failed check: Content matches the signature");
         checkAccessibility();
-        record.openVerification()
-                .getByText("Not verified: whether entries are missing")
-                .click();
-        page.getByText("Check for missing entries").click();
-        page.keyboard().press("Escape");
         assertThat(record.verificationAlert()).containsText("1 change is missing:AllergyIntolerance/penicillin");
     }
 
@@ -334,7 +331,7 @@ class RecordPageIT extends MemberApiTestBase {
         register();
         openPage("hospital-a", Chromium.WIDE);
         find(family);
-        assertThat(record.badge()).containsText("Signatures partly verified");
+        assertThat(record.badge()).containsText("Signatures verified");
         assertThat(record.section("Sharing", "Access log")).containsText("treatment");
         int controls = page.locator(CONTROLS).count();
         assertThat(controls).isGreaterThan(5);
@@ -352,16 +349,16 @@ class RecordPageIT extends MemberApiTestBase {
         String card = register();
         JsonObject behind = JsonObject.of("code", "view-behind");
         JsonObject outcome = json("{resourceType: 'OperationOutcome', issue: [{details: {coding: [?]}}]}", behind);
-        JsonObject nobody =
-                json("{resourceType: 'Bundle', entry: [{search: {mode: 'outcome'}, resource: ?}]}", outcome);
+        JsonObject none = json("{resourceType: 'Bundle', entry: [{search: {mode: 'outcome'}, resource: ?}]}", outcome);
         openPage("hospital-a", Chromium.WIDE);
 
-        page.route("**/fhir/Patient?**", route -> fulfill(route, nobody));
+        page.route("**/fhir/Patient?**", route -> fulfill(route, none));
         record.search(family);
         assertThat(page.locator("main")).containsText("No patients found.");
         assertThat(page.locator("main .alarm")).containsText("The search results may be incomplete");
 
         page.route("**/v1/cards/" + card + "?*", route -> fulfill(route, empty(card, behind)));
+        page.route("**/v1/cards/" + card + "/proof", route -> fulfill(route, json("{transactions: [], changes: []}")));
         page.navigate(page.url() + "?card=" + card);
         assertThat(page.locator(".person .alarm")).containsText("This record is incomplete");
         assertThat(record.badge()).containsText("Signatures not verified");
@@ -462,14 +459,18 @@ class RecordPageIT extends MemberApiTestBase {
     }
 
     private static void tamperWithCard(Route route) {
-        JsonObject body = new JsonObject(route.fetch().text().replace("\"value\":5,", "\"value\":50,"));
+        APIResponse response = route.fetch();
+        JsonObject body = new JsonObject(response.text().replace("\"value\":5,", "\"value\":50,"));
         JsonObject medical = body.getJsonObject("sections").getJsonObject("medical");
         JsonArray entries = new JsonArray();
         medical.getJsonArray("entries").stream()
                 .filter(entry -> !((JsonObject) entry).getString("type").equals("AllergyIntolerance"))
                 .forEach(entries::add);
         medical.put("entries", entries);
-        fulfill(route, body);
+        route.fulfill(new Route.FulfillOptions()
+                .setHeaders(Map.of("card-revision", response.headers().get("card-revision")))
+                .setContentType("application/json")
+                .setBody(body.encode()));
     }
 
     private void openPage(String organization, int width) {

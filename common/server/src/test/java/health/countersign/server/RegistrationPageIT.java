@@ -41,8 +41,7 @@ class RegistrationPageIT extends MemberApiTestBase {
     private Page page;
 
     @BeforeAll
-    void amendAndOpenBrowser() throws Exception {
-        amend();
+    void openBrowser() throws Exception {
         chromium = Chromium.start();
     }
 

@@ -5,7 +5,6 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.domain.OrganizationId;
 import health.countersign.processes.LongRunning;
 import health.countersign.rules.resource.MemberReferenceResolver;
@@ -45,8 +44,7 @@ class RequestEvidenceIT extends MemberApiTestBase {
     private String card;
 
     @BeforeAll
-    void enableFeatures() throws Exception {
-        amend(AmendmentBuilder::enableSupportedFeatures);
+    void connectPeers() {
         restart(OFFICE);
         restart(INSURER);
     }

@@ -33,9 +33,8 @@ class SecurityReporterTest {
             ledger: {apis: ["https://ledger.example"], streams: ["ws://127.0.0.1:9985"]}
             auth:
               audience: clinic
-              privacy: strict
               issuers:
-                login: {issuer: provider, jwks-uri: "https://login.example/keys"}
+                login: {issuer: provider, jwks-uri: "https://login.example/keys", organization: clinic}
                 lab: {issuer: lab-service, jwks: lab.json, organizations: [lab]}
             """;
 
@@ -59,11 +58,10 @@ class SecurityReporterTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            privacy: strict                  | ''                         | unsafe privacy
             , certificate: c.pem, key: k.pem | ''                         | unsafe api-tls
-            security.protocol: SSL           | ''                         | unsafe kafka-tls
-            SSL                              | SASL_PLAINTEXT             | unsafe kafka-tls
-            ?sslmode=verify-full             | ''                         | unsafe database-tls
+            security.protocol: SSL}          | }, allow-plaintext: true   | unsafe kafka-tls
+            SSL}                   | SASL_PLAINTEXT}, allow-plaintext: true | unsafe kafka-tls
+            verify-full                      | disable                    | unsafe database-tls
             verify-full                      | require&ssl=true           | unsafe database-tls
             verify-full                      | verify-full&sslfactory=Any | unknown database-tls
             https://ledger                   | http://ledger              | unsafe outbound-tls

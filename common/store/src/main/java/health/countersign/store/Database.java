@@ -10,6 +10,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.SqliteEngine;
 import health.countersign.store.engine.StoreException;
 import health.countersign.store.engine.StoreMetadata;
+import health.countersign.store.engine.StoreUnavailableException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -26,6 +27,7 @@ public final class Database implements AutoCloseable {
     private final GroupCommitWriter writer;
     private final String generation;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile FailedConnection lastFailedConnection;
 
     private Database(DatabaseDialect engine, GroupCommitWriter writer, String generation) {
         this.engine = engine;
@@ -131,13 +133,39 @@ public final class Database implements AutoCloseable {
 
     /** Reads a consistent snapshot that includes all earlier writes. Blocks. */
     public <T> T read(Function<SqlSession, T> work) {
-        SqlSession session = engine.reader();
+        return read(System.nanoTime(), work);
+    }
+
+    /**
+     * Runs a read that has waited in a queue. It fails at once if another read has meanwhile waited for a connection in
+     * vain. During an outage, the connection timeouts of all queued reads would otherwise add up.
+     *
+     * @param queuedNanos the value of {@link System#nanoTime} when the read was queued
+     */
+    public <T> T read(long queuedNanos, Function<SqlSession, T> work) {
+        SqlSession session = connect(queuedNanos);
         try {
             return session.inSnapshot(work);
         } finally {
             engine.release(session);
         }
     }
+
+    private SqlSession connect(long queuedNanos) {
+        FailedConnection failed = lastFailedConnection;
+        if (failed != null && failed.startNanos() - queuedNanos > 0) {
+            throw failed.cause();
+        }
+        long startNanos = System.nanoTime();
+        try {
+            return engine.reader();
+        } catch (StoreUnavailableException unavailable) {
+            lastFailedConnection = new FailedConnection(startNanos, unavailable);
+            throw unavailable;
+        }
+    }
+
+    private record FailedConnection(long startNanos, StoreUnavailableException cause) {}
 
     @Override
     public void close() {

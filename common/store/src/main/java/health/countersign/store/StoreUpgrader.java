@@ -38,8 +38,6 @@ record StoreUpgrader(DatabaseDialect engine) {
         if (inTransaction(session -> new KeyEncryptionMigration(session).begin())) {
             encryptKeys();
         }
-        // Add unindexed Patients to the patient index. This runs at every start, because a replica that runs an earlier
-        // release may have stored Patients without indexing them.
         boolean more = true;
         while (more) {
             more = inTransaction(session -> new PatientIndex(session).catchUp());
@@ -49,7 +47,7 @@ record StoreUpgrader(DatabaseDialect engine) {
             new ErasureTombstoneWriter(session).catchUp();
             new ChangeContentEraser(session).reapplyOwnCopyErasures();
             new ErasureTombstoneWriter(session).completeHistory();
-            new StaleReceivableTable(session).markErased();
+            new StaleReceivableTable(session).markUntrackedChanges();
             StoreMetadata meta = new StoreMetadata(session);
             if (meta.get(GENERATION).isEmpty()) {
                 new InitialSyncTracker(session).begin();

@@ -137,15 +137,15 @@ class KilledStoreTest {
     }
 
     @Test
-    void nextWriterReplaysJournalOfKilledProcess() throws Exception {
-        writeJournal(1, ADD, "a", "b");
+    void doesNotReplayAJournalWhoseWritesAreCommitted() throws Exception {
+        writeJournal(1, ADD, "a");
+        Path snapshot = crashSnapshot();
+        open(snapshot).close();
+        Files.write(journal(snapshot), Files.readAllBytes(journal(storeDirectory)));
 
-        assertThat(database.write(session -> session.update("not SQL"))).failsWithin(TIMEOUT);
-        add(database).get();
-        add(database).get();
-
-        assertThat(count(database, "a")).isEqualTo(3);
-        assertThat(count(database, "b")).isEqualTo(3);
+        try (Database after = open(snapshot)) {
+            assertThat(count(after, "a")).isEqualTo(1);
+        }
     }
 
     @Test
@@ -160,22 +160,7 @@ class KilledStoreTest {
     }
 
     @Test
-    void scrubEmptiesTheJournalOfAnotherReplica() throws Exception {
-        writeJournal(1, ADD, "a");
-
-        database.scrub().get();
-
-        assertThat(count(database, "a")).isEqualTo(1);
-        assertThat(journal(storeDirectory)).isEmptyFile();
-    }
-
-    /**
-     * Simulates a crash followed by a downgrade to Countersign's first release. That release modifies the database
-     * without replaying the write journal first. After that, the journal no longer matches the database and cannot be
-     * replayed.
-     */
-    @Test
-    void rejectsReadModelChangedByEarlierVersionAfterCrash() throws Exception {
+    void rejectsReadModelThatNoLongerMatchesItsJournal() throws Exception {
         String insert = "INSERT INTO meta (name, value) VALUES (?, '0')";
         writeJournal(1, insert, "c");
         Path snapshot = crashSnapshot();

@@ -49,7 +49,7 @@ final class ArchitectureRules {
             entry("platform", "domain json network"),
             entry("rules", "domain fhir"),
             entry("consortium", "domain json ledger platform"),
-            entry("store", "domain json fhir platform rules consortium"),
+            entry("store", "domain json network fhir platform rules consortium"),
             entry("member", COMMON + " rules consortium store"),
             entry("restapi", MEMBER),
             entry("fhirapi", MEMBER + " hapi"),

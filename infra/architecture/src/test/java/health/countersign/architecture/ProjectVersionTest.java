@@ -30,10 +30,8 @@ class ProjectVersionTest {
     }
 
     @Test
-    void everyReleaseInTheChangelogHasRecordedInterfaces() throws IOException {
-        assertThat(ReleasedApiBaseline.versions())
-                .extracting(ReleasedApiBaseline::version)
-                .containsExactlyInAnyOrderElementsOf(find("CHANGELOG.md", "^## (\\d+\\.\\d+\\.\\d+) - "));
+    void interfacesOfTheLatestReleaseInTheChangelogAreRecorded() throws IOException {
+        assertThat(find("CHANGELOG.md", "^## (\\d+\\.\\d+\\.\\d+) - ")).startsWith(ReleasedApiBaseline.version());
     }
 
     private static List<String> find(String file, String pattern) throws IOException {

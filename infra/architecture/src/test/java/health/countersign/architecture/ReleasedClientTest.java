@@ -12,6 +12,8 @@ import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,31 +30,21 @@ class ReleasedClientTest {
     private Path directory;
 
     @Test
-    void clientIsSourceAndBinaryCompatibleWithEveryRelease() throws Exception {
-        Path current = currentJar();
+    void clientIsSourceAndBinaryCompatibleWithThePreviousRelease() throws Exception {
+        List<JApiClass> broken = incompatibleClasses(ReleasedApiBaseline.file(JAR), currentJar());
 
-        assertThat(releasedJars()).isNotEmpty().allSatisfy(released -> {
-            List<JApiClass> broken = incompatibleClasses(released, current);
-            assertThat(broken)
-                    .withFailMessage(() -> "incompatible with " + released + "\n" + describe(broken))
-                    .isEmpty();
-        });
+        assertThat(broken).withFailMessage(() -> describe(broken)).isEmpty();
     }
 
-    /** Version 0.3.0 added methods, so going back to 0.2.0 removes them. */
     @Test
-    void reportsRemovedMethods() {
-        List<JApiClass> broken = incompatibleClasses(
-                new ReleasedApiBaseline("0.3.0").file(JAR), new ReleasedApiBaseline("0.2.0").file(JAR));
+    void reportsRemovedMethods() throws IOException {
+        Path reduced = Files.copy(ReleasedApiBaseline.file(JAR), directory.resolve("reduced.jar"));
+        try (FileSystem jar = FileSystems.newFileSystem(reduced)) {
+            Files.delete(jar.getPath("health/countersign/client/EventStream.class"));
+        }
 
-        assertThat(describe(broken)).contains("REMOVED METHOD");
-    }
-
-    private static List<Path> releasedJars() throws IOException {
-        return ReleasedApiBaseline.versions().stream()
-                .map(version -> version.file(JAR))
-                .filter(Files::exists)
-                .toList();
+        assertThat(describe(incompatibleClasses(ReleasedApiBaseline.file(JAR), reduced)))
+                .contains("REMOVED METHOD");
     }
 
     private static List<JApiClass> incompatibleClasses(Path before, Path after) {

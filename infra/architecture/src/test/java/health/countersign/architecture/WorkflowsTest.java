@@ -36,15 +36,23 @@ class WorkflowsTest {
     }
 
     @Test
-    void releaseShipsTheLedgerImageWithItsOwnVersion() throws IOException {
-        String built = find("infra/images/build", "(?m)^bigchaindb=(.+)").get(0).group(1);
-
+    void releaseBuildsItsImagesLikeTheTests() throws IOException {
         assertThat(Files.readString(ROOT.resolve(".github/workflows/release.yml")))
+                .doesNotContain("docker build")
                 .containsSubsequence(
-                        "infra/images/build bigchaindb",
-                        "docker tag " + built + " \"countersign/bigchaindb:$VERSION\"",
+                        ".ci/release \"$VERSION\"",
+                        "sudo infra/images/build base",
+                        "sudo infra/images/build java",
+                        "infra/images/build release \"$VERSION\"",
                         "docker image ls \"countersign/*:$VERSION\"",
                         "docker save");
+        assertThat(find("infra/images/build", "--build-arg SERVICE=")).hasSize(1);
+    }
+
+    @Test
+    void releaseShipsTheLedgerImageWithItsOwnVersion() throws IOException {
+        assertThat(Files.readString(ROOT.resolve("infra/images/build")))
+                .containsSubsequence("release() {", "docker tag \"$bigchaindb\" \"countersign/bigchaindb:$1\"");
     }
 
     private static List<MatchResult> find(String fileOrDirectory, String pattern) throws IOException {

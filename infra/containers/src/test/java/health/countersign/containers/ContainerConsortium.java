@@ -70,7 +70,8 @@ final class ContainerConsortium implements AutoCloseable {
         InfrastructureEndpoints endpoints = InfrastructureEndpoints.plain(
                         List.of("kafka:19092"),
                         List.of(new LedgerAddress(URI.create("http://ledger:9984"), URI.create("ws://ledger:9985"))))
-                .onPostgres("jdbc:postgresql://postgres:5432");
+                .withKafkaPlaintext()
+                .onPostgres("jdbc:postgresql://postgres:5432?sslmode=disable");
         folder.write(
                 endpoints,
                 ProgramPorts.from(ProgramPorts.DEFAULT_PORT)

@@ -104,7 +104,7 @@ enum Defect {
             "A service replays journal entries that its read model already contains.",
             "store.engine.LegacyWriteJournal#follows(ByteBuffer, long)",
             DefectAdvice.ReturnsTrue.class,
-            "store.KilledStoreTest#nextWriterReplaysJournalOfKilledProcess"),
+            "store.KilledStoreTest#doesNotReplayAJournalWhoseWritesAreCommitted"),
     GIVE_KEYS_TO_STRANGERS(
             "A service sends a section's keys to any organization that requests them.",
             "member.keyrecovery.MissingKeyAndContentProvider#isEntitled(KeyRequest, List)",

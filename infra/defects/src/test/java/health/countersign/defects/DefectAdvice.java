@@ -8,6 +8,7 @@ import health.countersign.domain.SignatureVerifier;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.LedgerException.LedgerRefused;
 import health.countersign.ledger.Transaction;
+import health.countersign.platform.auth.CallerRole;
 import health.countersign.store.ledger.LaneHeadTable;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -177,6 +178,16 @@ final class DefectAdvice {
                 @Argument(value = 3, readOnly = false) SignatureVerifier verifier) {
             HitCounter.hit();
             verifier = DefectImplementations.withEitherKey(document, verifier);
+        }
+    }
+
+    static final class TakesAGuardianForThePatient {
+        @OnMethodExit
+        static void exit(@Argument(0) Optional<String> launchPatient, @Return(readOnly = false) CallerRole role) {
+            if (role == CallerRole.GUARDIAN && launchPatient.isPresent()) {
+                HitCounter.hit();
+                role = CallerRole.PATIENT;
+            }
         }
     }
 

@@ -40,8 +40,8 @@ enum LeakDefect {
             "audit.read_records.what"),
     TAKE_A_RELATIVE_FOR_THE_PATIENT(
             "A relative's SMART token counts as the patient's own.",
-            "platform.auth.TokenUser#isGuardian(Optional, boolean)",
-            DefectAdvice.DoesNothing.class,
+            "platform.auth.TokenUser#role(Optional, boolean)",
+            DefectAdvice.TakesAGuardianForThePatient.class,
             "arrival/REST at hospital-a (GUARDIAN)",
             "as relative");
 

@@ -183,7 +183,8 @@ class AccessIT {
     }
 
     @Test
-    void serviceStartsWithoutKeysTopicAndDetectsThat(ThreeBrokerClusterExtension brokers) throws Exception {
+    void serviceDetectsRevokedAclsOfTheKeysTopicAndDoesNotStartWithoutThem(ThreeBrokerClusterExtension brokers)
+            throws Exception {
         var member = brokers.settings(north(Component.MEMBER));
         var operator = brokers.settings(KafkaCluster.OPERATOR);
         EventLog log = EventLog.open(brokers.vertx(), member, new SimpleMeterRegistry());
@@ -196,7 +197,8 @@ class AccessIT {
                     .get();
 
             until(() -> !await(log.canReadAndWrite(Topic.KEYS)));
-            await(brokers.createTopics(member));
+            assertThat(ThreeBrokerClusterExtension.failure(brokers.createTopics(member)))
+                    .hasMessageContainingAll(Topic.KEYS.wire(), "topics create --rights");
         } finally {
             await(AccessRights.apply(brokers.vertx(), operator, ThreeBrokerClusterExtension.PLAN, Set.of()));
         }

@@ -46,6 +46,28 @@ class ChartBackupTest {
     }
 
     @Test
+    void serviceAndItsBackupLogInToTheKeyServiceWithTheSameServiceAccount() throws Exception {
+        ObjectNode values = HelmChartRenderer.tree(values("everything"));
+        ObjectNode clinic = (ObjectNode) values.at("/organizations/0");
+        clinic.remove("attachments");
+        clinic.set("vault", parse("{url: 'https://vault.example', kubernetes: {role: clinic}}"));
+        List<KubernetesObject> release = HelmChartRenderer.render(values, scratch.resolve("values.yaml"));
+
+        assertThat(release)
+                .filteredOn(object -> object.spec().findValue("serviceAccountToken") != null)
+                .hasSize(2)
+                .allSatisfy(object -> {
+                    assertThat(object.spec().findValuesAsText("serviceAccountName"))
+                            .containsExactly("demo-clinic");
+                    assertThat(object.spec().findValue("serviceAccountToken"))
+                            .isEqualTo(parse("{path: vault/jwt, audience: vault}"));
+                });
+        JsonNode settings = find(release, "ConfigMap", "demo-clinic").tree().at("/data/settings.yaml");
+        assertThat(parse(settings.asText()).path("vault"))
+                .isEqualTo(parse("{url: 'https://vault.example', kubernetes: {role: clinic, jwt-file: vault/jwt}}"));
+    }
+
+    @Test
     void jobHasTheFilesOfItsProgramAndSharesItsNodeOnlyForAVolume() {
         KubernetesObject program = find(EVERYTHING, "StatefulSet", NOTIFICATION);
         JsonNode withVolume = podSpec(find(EVERYTHING, "CronJob", NOTIFICATION + "-backup"));
@@ -60,9 +82,9 @@ class ChartBackupTest {
     }
 
     @Test
-    void jobReachesOnlyTheDatabaseAndTheBucketOfItsProgram() {
+    void jobReachesOnlyTheDatabaseBucketAndKeyServiceOfItsProgram() {
         assertThat(parse(traffic(EVERYTHING, "demo-clinic-backup", "egress")).findValuesAsText("port"))
-                .containsOnly("53", "5432", "443", "3128");
+                .containsOnly("53", "5432", "443", "8200", "3128");
         assertThat(parse(traffic(EVERYTHING, NOTIFICATION + "-backup", "egress"))
                         .findValuesAsText("port"))
                 .containsOnly("53");

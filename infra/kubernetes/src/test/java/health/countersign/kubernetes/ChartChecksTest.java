@@ -41,7 +41,8 @@ class ChartChecksTest {
 
     @Test
     void warnsAboutIngressNginx() throws Exception {
-        assertThat(notes(values("hospital", "ingress: {enabled: true}"))).contains("ingress-nginx");
+        assertThat(notes(values("hospital", "ingress: {enabled: true, controller: ingress-nginx}")))
+                .contains("ingress-nginx");
     }
 
     @Test

@@ -100,13 +100,6 @@ class ChartLedgerNodeTest {
     }
 
     @Test
-    void warnsAboutTheTagThatNeverChanges() throws Exception {
-        JsonNode values = HelmChartRenderer.values("ledger", "ledgerNode: {image: {tag: 2.2.2}}");
-
-        assertThat(HelmChartRenderer.notes(values, scratch)).contains("WARNING: " + NODE + " uses the image tag 2.2.2");
-    }
-
-    @Test
     void sourceRangesRestrictALoadBalancerAndAreRefusedElsewhere() {
         assertThat(find(RELEASE, "Service", NODE + "-peers").spec().path("loadBalancerSourceRanges"))
                 .isEqualTo(parse("[198.51.100.0/24, 192.0.2.0/24]"));

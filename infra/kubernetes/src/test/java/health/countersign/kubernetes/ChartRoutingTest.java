@@ -71,10 +71,9 @@ class ChartRoutingTest {
         assertThatThrownBy(() -> render("trial", "httpRoute: {enabled: true}")).hasMessageContaining("parentRefs");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"className: ''", "className: nginx", "className: internal", "controller: ingress-nginx"})
-    void ingressNginxKeepsTheAnnotationsOfEarlierReleases(String value) throws Exception {
-        assertThat(ingressAnnotations(value)).isEqualTo(parse("""
+    @Test
+    void ingressNginxGetsItsAnnotationsOnRequest() throws Exception {
+        assertThat(ingressAnnotations("controller: ingress-nginx")).isEqualTo(parse("""
                 nginx.ingress.kubernetes.io/proxy-body-size: 100m
                 nginx.ingress.kubernetes.io/proxy-buffering: "off"
                 nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
@@ -84,21 +83,24 @@ class ChartRoutingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"className: traefik", "controller: other"})
-    void otherControllersGetOnlyTheOperatorsAnnotations(String value) throws Exception {
+    @ValueSource(strings = {"className: ''", "className: nginx", "className: traefik", "controller: other"})
+    void ingressHasOnlyTheOperatorsAnnotationsByDefault(String value) throws Exception {
         assertThat(ingressAnnotations(value + ", annotations: {a: b}")).isEqualTo(parse("a: b"));
     }
 
     @Test
     void operatorOverridesOrRemovesAnnotationsOfIngressNginx() throws Exception {
         JsonNode annotations = ingressAnnotations(
-                "annotations: {%sproxy-body-size: 1g, %sproxy-buffering: null}".formatted(NGINX, NGINX));
+                "controller: ingress-nginx, annotations: {%sproxy-body-size: 1g, %sproxy-buffering: null}"
+                        .formatted(NGINX, NGINX));
 
         assertThat(annotations.path(NGINX + "proxy-body-size").asText()).isEqualTo("1g");
         assertThat(annotations.has(NGINX + "proxy-buffering")).isFalse();
-        assertThat(ingressAnnotations("annotations: null").fieldNames())
-                .toIterable()
-                .containsExactly(NGINX + "backend-protocol");
+    }
+
+    @Test
+    void refusesToGuessTheIngressController() {
+        assertThatThrownBy(() -> ingressAnnotations("controller: auto")).hasMessageContaining("set ingress.controller");
     }
 
     @Test

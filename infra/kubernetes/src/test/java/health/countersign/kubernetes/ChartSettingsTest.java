@@ -187,7 +187,7 @@ class ChartSettingsTest {
     }
 
     @Test
-    void gatewayUsesThePrivacyModeOfItsService() throws Exception {
+    void imageOfThePreviousReleaseIsStrictToo() throws Exception {
         List<KubernetesObject> release = HelmChartRenderer.render(HelmChartRenderer.values("gateway"));
         Map<String, String> modes = new HashMap<>();
 

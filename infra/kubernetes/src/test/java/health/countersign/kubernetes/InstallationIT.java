@@ -200,14 +200,12 @@ class InstallationIT {
         String pods = programPods();
         AmendmentSteps office = operator(OFFICE);
 
-        Path first = drafts.resolve("first.json");
-        agree(first, office.amend(first), List.of(HOSPITAL, OFFICE, INSURER), 2);
         Path rekeyed = drafts.resolve("keys.json");
         String fingerprint = office.amend(rekeyed, "--new-keys", "--address", "http://" + api(OFFICE));
         office.addNewKeys("statefulset/" + RELEASE + "-office");
         BackgroundLoad traffic = traffic().start();
         awaitMore(traffic);
-        agree(rekeyed, fingerprint, List.of(OFFICE, INSURER), 3);
+        agree(rekeyed, fingerprint, List.of(OFFICE, INSURER), 2);
         awaitMore(traffic);
 
         for (AcceptedChange change : await(traffic.stop())) {

@@ -27,6 +27,7 @@ record PodFolder(KubernetesObject program, List<KubernetesObject> release) {
             for (JsonNode source : volume.at("/projected/sources")) {
                 write(directory, source.path("configMap"));
                 write(directory, source.path("secret"));
+                writeToken(directory, source.path("serviceAccountToken"));
             }
         }
         return directory;
@@ -48,6 +49,12 @@ record PodFolder(KubernetesObject program, List<KubernetesObject> release) {
             for (Map.Entry<String, JsonNode> entry : data(source.path("name").asText())) {
                 write(directory.resolve(entry.getKey()), entry.getValue().asText());
             }
+        }
+    }
+
+    private static void writeToken(Path directory, JsonNode source) throws IOException {
+        if (source.isObject()) {
+            write(directory.resolve(source.path("path").asText()), PLACEHOLDER);
         }
     }
 

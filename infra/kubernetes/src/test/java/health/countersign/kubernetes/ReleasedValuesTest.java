@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.kubernetes.HelmChartRenderer.Command;
 import health.countersign.platform.ReleasedApiBaseline;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("campaign")
 class ReleasedValuesTest {
@@ -40,30 +40,8 @@ class ReleasedValuesTest {
         ReleasedApiBaseline.check("chart-values.txt", values);
     }
 
-    /** With {@code helm upgrade --reuse-values}, the templates do not see the defaults of new values. */
-    @ParameterizedTest
-    @ValueSource(strings = {"trial", "gateway"})
-    void rendersTheSameWithoutTheDefaultsOfNewValues(String example, @TempDir Path scratch) throws Exception {
-        Set<String> released = new TreeSet<>();
-        for (ReleasedApiBaseline version : ReleasedApiBaseline.versions()) {
-            released.addAll(version.items("chart-values.txt"));
-        }
-        ObjectNode defaults = HelmChartRenderer.tree(HelmChartRenderer.DIRECTORY.resolve("values.yaml"));
-        retain(released, "", defaults);
-        ObjectNode given = HelmChartRenderer.tree(HelmChartRenderer.values(example));
-        retain(released, "", given);
-        Path file = Files.writeString(scratch.resolve("values.yaml"), given.toString());
-
-        assertThat(HelmChartRenderer.renderWithDefaults(defaults, file, scratch))
-                .isEqualTo(HelmChartRenderer.render(file));
-    }
-
     static List<Path> releasedExamples() throws IOException {
-        return ReleasedApiBaseline.versions().stream()
-                .map(version -> version.file("chart/ci"))
-                .filter(Files::isDirectory)
-                .flatMap(directory -> HelmChartRenderer.files(directory).stream())
-                .toList();
+        return HelmChartRenderer.files(ReleasedApiBaseline.file("chart/ci"));
     }
 
     /** Compares an upgrade that uses the current defaults with one that uses {@code --reuse-values}. */
@@ -71,43 +49,34 @@ class ReleasedValuesTest {
     @MethodSource("releasedExamples")
     void releasedValuesFileUpgradesWithTheBehaviorOfItsDefaults(Path example, @TempDir Path scratch) throws Exception {
         ObjectNode defaults = HelmChartRenderer.tree(example.getParent().resolveSibling("values.yaml"));
-        // The ledger node's tag is the only default whose effect is meant to change.
-        defaults.withObject("/ledgerNode/image").put("tag", "");
+        ObjectNode given = afterUpgradeSteps(HelmChartRenderer.tree(example));
+        Path file = Files.writeString(scratch.resolve("given.yaml"), given.toString());
 
-        assertThat(HelmChartRenderer.render(Command.UPGRADE, HelmChartRenderer.tree(example), scratch))
-                .filteredOn(ReleasedValuesTest::affectsBehavior)
+        assertThat(HelmChartRenderer.render(Command.UPGRADE, given, scratch))
                 .isNotEmpty()
-                .isEqualTo(HelmChartRenderer.renderWithDefaults(defaults, example, scratch).stream()
-                        .filter(ReleasedValuesTest::affectsBehavior)
-                        .toList());
+                .isEqualTo(HelmChartRenderer.renderWithDefaults(defaults, file, scratch));
     }
 
     @Test
-    void reusedValuesKeepTheLedgerImage(@TempDir Path scratch) throws Exception {
-        Path chart = new ReleasedApiBaseline("0.4.0").file("chart");
-
-        List<KubernetesObject> release = HelmChartRenderer.renderWithDefaults(
-                HelmChartRenderer.tree(chart.resolve("values.yaml")), chart.resolve("ci/ledger-values.yaml"), scratch);
-
-        assertThat(release)
-                .flatMap(object -> object.tree().findValuesAsText("image"))
-                .filteredOn(image -> image.contains("bigchaindb"))
-                .containsExactly("countersign/bigchaindb:2.2.2");
+    void productionExampleUpgradesWithoutAnyStep() throws Exception {
+        assertThat(HelmChartRenderer.render(ReleasedApiBaseline.file("chart/ci/hospital-values.yaml")))
+                .isEqualTo(HelmChartRenderer.render(HelmChartRenderer.values("hospital")));
     }
 
-    private static boolean affectsBehavior(KubernetesObject object) {
-        return !object.name().equals("demo-unsafe-values");
-    }
-
-    /** Removes every value that is not among the released values. */
-    private static void retain(Set<String> released, String prefix, JsonNode tree) {
-        if (released.stream().anyMatch(path -> path.startsWith(prefix + "*") || prefix.equals(path + "."))) {
-            return;
+    /** Applies the steps of the upgrade guide for connections without TLS, and for issuers without an organization. */
+    private static ObjectNode afterUpgradeSteps(ObjectNode values) {
+        values.withObject("/kafka").put("allowPlaintext", true);
+        for (JsonNode postgres : values.path("organizations").findValues("postgres")) {
+            String url = postgres.path("url").asText();
+            ((ObjectNode) postgres).put("url", url.contains("sslmode") ? url : url + "?sslmode=disable");
         }
-        tree.properties()
-                .removeIf(value ->
-                        released.stream().noneMatch(path -> (path + ".").startsWith(prefix + value.getKey() + ".")));
-        tree.properties().forEach(value -> retain(released, prefix + value.getKey() + ".", value.getValue()));
+        for (JsonNode issuer : values.at("/auth/issuers")) {
+            if (!issuer.has("organization") && !issuer.has("organizations")) {
+                ArrayNode all = ((ObjectNode) issuer).putArray("organizations");
+                values.path("organizations").forEach(organization -> all.add(organization.path("id")));
+            }
+        }
+        return values;
     }
 
     /**

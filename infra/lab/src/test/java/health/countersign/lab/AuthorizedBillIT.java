@@ -4,8 +4,6 @@ import static health.countersign.lab.simulation.Polling.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.app.consortium.ConsortiumDirectoryLayout;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.simulation.PasMessages;
 import health.countersign.processes.LongRunning;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -19,7 +17,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,11 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AuthorizedBillIT extends X12PayerTestBase {
     private static final String HOSPITAL = "hospital-a";
     private static final String IGNORED = "authorization-ignored";
-
-    @BeforeAll
-    static void enableFeatures() {
-        FirstAmendmentSubmitter.apply(new ConsortiumDirectoryLayout(directory.resolve("data")));
-    }
 
     @Test
     void denialOfAnApprovedServiceIsRemarkedListedAndFlagged() {

@@ -18,7 +18,6 @@ import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.client.Response;
 import health.countersign.domain.OrganizationId;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.buffer.Buffer;
@@ -52,7 +51,6 @@ class BillingOfficePageIT extends X12PayerTestBase {
     @BeforeAll
     static void startBrowser() {
         chromium = Chromium.start();
-        FirstAmendmentSubmitter.apply(layout());
     }
 
     @AfterEach

@@ -3,10 +3,8 @@ package health.countersign.lab;
 import static health.countersign.lab.simulation.Polling.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.simulation.BillingSimulation;
 import health.countersign.lab.simulation.ServiceConnection;
 import health.countersign.processes.LongRunning;
@@ -14,7 +12,6 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,11 +25,6 @@ class BillingSimulationIT extends X12PayerTestBase implements ServiceConnection 
     private static final long DEFAULT_SEED = 1;
     private static final int DEFAULT_STEPS = 45;
     private static final int CAMPAIGN_STEPS = 100;
-
-    @BeforeAll
-    static void enableChecks() {
-        FirstAmendmentSubmitter.apply(new ConsortiumDirectoryLayout(directory.resolve("data")));
-    }
 
     @Test
     void everyBalanceAndCheckAgreesAfterEveryStep() {

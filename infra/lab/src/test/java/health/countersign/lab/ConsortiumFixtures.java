@@ -3,6 +3,8 @@ package health.countersign.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.app.consortium.FeaturelessDirectory;
 import health.countersign.client.Change;
 import health.countersign.client.Response;
 import health.countersign.consortium.keys.FoundingTerms;
@@ -36,6 +38,13 @@ public final class ConsortiumFixtures {
     public static LocalConsortium startLocal(ConsortiumDirectoryLayout files, FoundingTerms agreement) {
         return LocalConsortium.start(
                 new LocalConsortiumSettings(files, LocalPorts.free(), agreement), (part, milliseconds) -> {});
+    }
+
+    /** Prepares the directory for a consortium without protocol features, as releases before 0.6.0 founded it. */
+    public static void foundWithoutFeatures(ConsortiumDirectoryLayout files, FoundingTerms agreement)
+            throws IOException {
+        ConsortiumSettingsWriter.openOrCreate(files, agreement);
+        FeaturelessDirectory.refound(files);
     }
 
     /** Opens a card for a patient. The future succeeds when the change is committed. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine;
@@ -72,6 +73,9 @@ final class ExampleCommandLineGenerator {
             return StreamSupport.stream(argument.completionCandidates().spliterator(), false);
         }
         Class<?> type = argument.auxiliaryTypes()[0];
+        if (type == UUID.class) {
+            return Stream.of(new UUID(0, 0).toString());
+        }
         boolean number = type.isPrimitive() || Number.class.isAssignableFrom(type);
         return Stream.of(number ? "1" : argument.paramLabel());
     }

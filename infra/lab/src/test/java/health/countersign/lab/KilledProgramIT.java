@@ -14,6 +14,7 @@ import health.countersign.client.EventStream;
 import health.countersign.client.ProblemException;
 import health.countersign.client.Subscription;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.client.AcceptedChange;
@@ -62,7 +63,7 @@ class KilledProgramIT {
         String cardBefore;
         try (ChildJvmProcess program = up(files);
                 DemoClientSession demoSession = new DemoClientSession(files)) {
-            requireAmended(demoSession);
+            assertThat(demoSession.listenAsAuthors().features()).isEqualTo(ProtocolFeature.supportedNames());
             EventStream stream = follow(files, demoSession, "start", before);
             killedCard = openAndCommit(demoSession.clients());
             // Wait for the card to update: the stream may report a commit before this organization has applied it.
@@ -232,10 +233,5 @@ class KilledProgramIT {
             both.addAll(committed());
             return both;
         }
-    }
-
-    /** Asserts that the consortium's first startup amended the consortium document to version 2. */
-    private static void requireAmended(DemoClientSession demoSession) throws Exception {
-        assertThat(demoSession.listenAsAuthors().version().version()).isEqualTo(2);
     }
 }

@@ -12,7 +12,6 @@ import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.demo.DemoClientSession;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.TrialTerms;
 import health.countersign.processes.LongRunning;
@@ -50,10 +49,17 @@ class ManyOrganizationsIT {
             String card = await(ConsortiumFixtures.open(
                             clients, AUTHOR, UUID.randomUUID().toString()))
                     .card();
-            // Wait for all services to catch up, because a lagging service would appear not to have the card. Amending
-            // the consortium document achieves this. The call returns once every service has processed the amendment,
-            // and therefore all earlier changes too.
-            FirstAmendmentSubmitter.apply(files);
+            // Wait for all services to catch up, because a lagging service would appear not to have the card.
+            local.addresses()
+                    .services()
+                    .keySet()
+                    .forEach(member -> eventually(() -> assertThat(clients.members()
+                                    .of(member)
+                                    .get("/v1/consortium/transactions?from=1")
+                                    .await()
+                                    .json()
+                                    .getJsonArray("transactions"))
+                            .isNotEmpty()));
 
             eventually(() -> assertThat(local.addresses().services().keySet())
                     .filteredOn(member ->

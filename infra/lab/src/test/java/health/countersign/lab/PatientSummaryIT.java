@@ -19,7 +19,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.ValidationIssue;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.hapi.BaseProfileValidator;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.http.Chromium;
@@ -83,7 +82,6 @@ class PatientSummaryIT {
     static void start() throws Exception {
         files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         consortium = ConsortiumFixtures.startLocal(files);
-        FirstAmendmentSubmitter.apply(files);
         write("POST", "/fhir", RECORD.replace("$DATA", "QUJD".repeat(100_000)));
         write("POST", "/fhir/Condition", """
                 {'resourceType':'Condition','meta':{'security':[{'code':'V'}]},'code':{'text':'kanariesecret'},

@@ -7,7 +7,6 @@ import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.OrganizationId;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.platform.http.Chromium;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
-/** Adds a browser to the claim cycle, and enables all protocol features. */
+/** Adds a browser to the claim cycle. */
 abstract class PayerPageTestBase extends X12PayerTestBase {
     @AutoClose
     static Chromium chromium;
@@ -29,7 +28,6 @@ abstract class PayerPageTestBase extends X12PayerTestBase {
     @BeforeAll
     static void startBrowser() {
         chromium = Chromium.start();
-        FirstAmendmentSubmitter.apply(files());
     }
 
     @AfterEach

@@ -19,7 +19,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.lab.leak.CanaryScanner;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.processes.SampleDataLocator;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -60,7 +59,6 @@ class ProviderDirectoryIT {
     static void start() throws Exception {
         files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         consortium = ConsortiumFixtures.startLocal(files);
-        FirstAmendmentSubmitter.apply(files);
     }
 
     @Test

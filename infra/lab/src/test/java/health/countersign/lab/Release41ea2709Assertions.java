@@ -208,8 +208,8 @@ record Release41ea2709Assertions(ConsortiumDirectoryLayout files, ConsortiumClie
     void checkIsRefusedWithoutTheAmendment() throws IOException, InterruptedException {
         HttpResponse<String> response = sendCheck();
 
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(422);
-        assertThat(response.body()).contains("amendment-missing");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(503);
+        assertThat(response.body()).contains("amendment-missing", "countersign consortium amend");
     }
 
     void checkIsStoredAfterTheAmendment() {

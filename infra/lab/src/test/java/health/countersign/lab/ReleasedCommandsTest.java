@@ -6,8 +6,6 @@ import health.countersign.app.CountersignMain;
 import health.countersign.platform.ReleasedApiBaseline;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -33,13 +31,9 @@ class ReleasedCommandsTest {
         assertThat(parseErrors(CountersignMain.commandLine(), lines)).isEmpty();
     }
 
-    /** Returns the CLI command lines that are recorded for all released Countersign versions. */
+    /** Returns the CLI command lines that are recorded for the previous release. */
     private static Stream<String> released() throws IOException {
-        Set<String> lines = new TreeSet<>();
-        for (ReleasedApiBaseline version : ReleasedApiBaseline.versions()) {
-            lines.addAll(version.items(LIST));
-        }
-        return lines.stream();
+        return ReleasedApiBaseline.items(LIST).stream();
     }
 
     private static List<String> parseErrors(CommandLine program, Stream<String> lines) {

@@ -17,6 +17,7 @@ import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.client.AcceptedChange;
 import health.countersign.lab.client.OutcomeCollector.Outcome;
 import health.countersign.lab.demo.DemoClientSession;
+import health.countersign.lab.local.FeatureEnabler;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.processes.CommandRunner;
 import health.countersign.processes.SampleDataLocator;
@@ -65,6 +66,7 @@ class ReleasedDataIT {
             assertThat(searchPressures(clients, HOSPITAL)).contains(128.5);
             assertThat(searchPressures(clients, new OrganizationId("clinic"))).contains(128.5);
 
+            enableFeatures(files);
             String correction = correct(clients, before, 131);
 
             assertThat(clients.outcomes().of(correction).await()).matches(Outcome::isCommitted);
@@ -73,7 +75,7 @@ class ReleasedDataIT {
                 assertThat(value(after)).as(reader).isEqualTo(131);
             }
             assertThat(changes(clients)).isEqualTo(CHANGES + 1);
-            assertThat(run(files, "verify")).contains("lane 0: valid, 7 transactions, 6 changes", "verified");
+            assertThat(run(files, "verify")).contains("lane 0: valid, 8 transactions, 6 changes", "verified");
             rotateKeysAndCorrectAgain(local, files, clients, correction);
             run(files, "export", "--card", CARD, "--out", pack.toString());
         }
@@ -108,10 +110,10 @@ class ReleasedDataIT {
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
                 DemoClientSession demoSession = new DemoClientSession(files)) {
             assertThat(local.addresses().services()).containsKey(HOSPITAL);
+            amend(local, files);
             assertThat(run(files, "submit", export.toString()))
                     .contains("  committed        0", "  already there    3")
                     .anyMatch(line -> line.startsWith("card 2905bf41-8840-46b9-9e3e-0dd2f417f457"));
-            amend(local, files);
             Release9781805cAssertions.assertClaimKeepsItsVerdict(
                     demoSession.clients(), "2905bf41-8840-46b9-9e3e-0dd2f417f457", 120);
             assertThat(run(files, "verify")).endsWith("verified");
@@ -136,6 +138,7 @@ class ReleasedDataIT {
             stored.linkedCardsAreOnePerson(directory.resolve("linked.zip"));
             stored.webhookKeepsItsFilterAndDeliveryLog();
             stored.webhookCanBeDeleted();
+            enableFeatures(files);
             stored.gatewaysContinueWithTheirJournals();
             stored.storedPackIsValid();
             eventually(() -> run(files, "consortium", "rebuild-ledger", "--check"));
@@ -155,9 +158,9 @@ class ReleasedDataIT {
             stored.servicesServeAllRecords();
             stored.gatewaysContinueWithTheirJournals();
             stored.storedPackIsValid();
-            stored.newChangesCommitUnderTheStoredRestrictions();
             stored.checkIsRefusedWithoutTheAmendment();
             amend(local, files);
+            stored.newChangesCommitUnderTheStoredRestrictions();
             stored.checkIsStoredAfterTheAmendment();
             assertThat(run(files, "verify")).endsWith("verified");
         }
@@ -179,9 +182,61 @@ class ReleasedDataIT {
             assertThat(local.addresses().services()).containsKey(HOSPITAL);
             Release41ea2709Assertions stored = new Release41ea2709Assertions(files, demoSession.clients());
             stored.servicesServeAllRecords();
+            enableFeatures(files);
             stored.newChangesCommitUnderTheStoredRestrictions();
             CommandResult.runAt(files.organization(HOSPITAL), "reads verify @medical.yaml")
                     .ok();
+            assertThat(run(files, "verify")).endsWith("verified");
+        }
+    }
+
+    @Test
+    void everythingThatReleaseAb3dc195StoredIsReadable() throws Exception {
+        ConsortiumDirectoryLayout files = unpack("data-ab3dc195.tgz", "data-ab3dc195");
+
+        try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
+                DemoClientSession demoSession = new DemoClientSession(files)) {
+            assertThat(local.addresses().services()).hasSize(5);
+            ReleaseAb3dc195Assertions stored = new ReleaseAb3dc195Assertions(files, demoSession.clients());
+            stored.servicesServeAllRecords();
+            stored.storedPackIsValid();
+            stored.newChangeCommits();
+            assertThat(run(files, "verify")).endsWith("verified");
+        }
+    }
+
+    @Test
+    void backupOfReleaseAb3dc195RestoresALostOrganization() throws Exception {
+        ConsortiumDirectoryLayout files = unpack("data-ab3dc195.tgz", "data-ab3dc195");
+        PathUtils.deleteDirectory(files.organization(HOSPITAL));
+
+        CommandResult.runAt(
+                        files.directory(),
+                        "restore @backups/hospital-a-20270105T161508Z.age --identity @backup.identity"
+                                + " --into @organizations/hospital-a")
+                .is(ExitCode.OK, "restored the read model", "restored the access audit log");
+
+        try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
+                DemoClientSession demoSession = new DemoClientSession(files)) {
+            assertThat(local.addresses().services()).containsKey(HOSPITAL);
+            ReleaseAb3dc195Assertions stored = new ReleaseAb3dc195Assertions(files, demoSession.clients());
+            stored.servicesServeAllRecords();
+            stored.newChangeCommits();
+            assertThat(run(files, "verify")).endsWith("verified");
+        }
+    }
+
+    @Test
+    void everythingThatANetworkOfReleaseAb3dc195StoredIsReadable() throws Exception {
+        ConsortiumDirectoryLayout files = unpack("data-ab3dc195-network.tgz", "data-ab3dc195-network");
+
+        try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
+                DemoClientSession demoSession = new DemoClientSession(files)) {
+            assertThat(local.addresses().services()).hasSize(8);
+            ConsortiumClients clients = demoSession.clients();
+            eventually(new ReleasedSnapshot(files, clients)::assertServedUnchanged);
+            ConsortiumFixtures.open(clients, new OrganizationId("north"), "after-upgrade")
+                    .await();
             assertThat(run(files, "verify")).endsWith("verified");
         }
     }
@@ -201,12 +256,16 @@ class ReleasedDataIT {
     private static void rotateKeysAndCorrectAgain(
             LocalConsortium local, ConsortiumDirectoryLayout files, ConsortiumClients clients, String earlier) {
         String address = local.addresses().services().get(HOSPITAL).toString();
-        amend(local, files);
         amend(local, files, "--new-keys", "--address", address);
         String withNewKeys = correct(clients, awaitObservation(clients, HOSPITAL, earlier), 135);
         assertThat(value(awaitObservation(clients, new OrganizationId("clinic"), withNewKeys)))
                 .isEqualTo(135);
         awaitObservation(clients, HOSPITAL, withNewKeys);
+    }
+
+    /** Enables the protocol features that the release lacked, as {@code countersign up} does. */
+    private static void enableFeatures(ConsortiumDirectoryLayout files) {
+        FeatureEnabler.apply(files, message -> {});
     }
 
     /**
@@ -236,12 +295,16 @@ class ReleasedDataIT {
     }
 
     private ConsortiumDirectoryLayout unpack(String name) {
+        return unpack(name, "data");
+    }
+
+    private ConsortiumDirectoryLayout unpack(String name, String folder) {
         CommandRunner.run(
                 directory,
                 "tar",
                 "-xzf",
                 SampleDataLocator.sharedPath("releases/" + name).toString());
-        return new ConsortiumDirectoryLayout(directory.resolve("data"));
+        return new ConsortiumDirectoryLayout(directory.resolve(folder));
     }
 
     /** Returns the card's blood pressure entry as this organization has it. */

@@ -3,6 +3,7 @@ package health.countersign.lab;
 import health.countersign.gateway.cda.DocumentAssignmentApi;
 import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.http.MessagesApi;
+import health.countersign.gateway.http.SecurityApi;
 import health.countersign.gateway.subscription.SubscriptionRoutes;
 import health.countersign.gateway.x12.ClaimAndRemittanceApi;
 import health.countersign.gateway.x12.eligibility.EligibilityApi;
@@ -28,6 +29,7 @@ class ReleasedGatewayRoutesTest {
         new DocumentsApi(null, null).mount(router);
         new DocumentAssignmentApi(null, null, null).mount(router);
         new SubscriptionRoutes(null, false, null, null, null).mount(router);
+        new SecurityApi(null, null, null).mount(router);
 
         ReleasedApiBaseline.check("routes-gateway.txt", ApiRouteLister.mounted(router));
     }

@@ -41,12 +41,9 @@ class ReleasedSettingsTest {
 
     @Test
     void everySettingOfAReleasedVersionStillWorksAndHasItsDefault() throws Exception {
-        for (ReleasedApiBaseline version : ReleasedApiBaseline.versions()) {
-            assertThat(settings(version).entrySet())
-                    .as(version.version())
-                    .filteredOn(setting -> !isCompatible(setting.getKey(), setting.getValue()))
-                    .isEmpty();
-        }
+        assertThat(released().entrySet())
+                .filteredOn(setting -> !isCompatible(setting.getKey(), setting.getValue()))
+                .isEmpty();
         ReleasedApiBaseline.write(
                 LIST,
                 current.entrySet().stream()
@@ -56,22 +53,20 @@ class ReleasedSettingsTest {
 
     @Test
     void noFileOfAReleasedVersionLacksASettingThatIsNowRequired() throws Exception {
-        for (ReleasedApiBaseline version : ReleasedApiBaseline.versions()) {
-            Set<String> known = settings(version).keySet();
-            assertThat(current.keySet())
-                    .as(version.version())
-                    .filteredOn(key -> isNewlyRequired(key, known))
-                    .isEmpty();
-        }
+        Set<String> known = released().keySet();
+
+        assertThat(current.keySet())
+                .filteredOn(key -> isNewlyRequired(key, known))
+                .isEmpty();
     }
 
     /**
-     * Returns the settings of a released version. The key is the program followed by the setting's name, and the value
+     * Returns the released settings. The key is the program followed by the setting's name, and the value
      * is the setting's description.
      */
-    private static SortedMap<String, String> settings(ReleasedApiBaseline version) throws IOException {
+    private static SortedMap<String, String> released() throws IOException {
         SortedMap<String, String> settings = new TreeMap<>();
-        for (String item : version.items(LIST)) {
+        for (String item : ReleasedApiBaseline.items(LIST)) {
             String[] words = item.split(" ", 3);
             settings.put(words[0] + " " + words[1], words.length == 3 ? words[2] : "");
         }

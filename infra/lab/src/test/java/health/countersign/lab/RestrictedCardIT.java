@@ -20,7 +20,6 @@ import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.leak.CanaryScanner;
 import health.countersign.lab.leak.OrganizationKeys;
 import health.countersign.lab.leak.SqliteFile;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.processes.Eventually;
 import io.vertx.core.buffer.Buffer;
@@ -66,7 +65,6 @@ class RestrictedCardIT {
         files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         try (LocalConsortium started = ConsortiumFixtures.startLocal(files)) {
             consortium = started;
-            FirstAmendmentSubmitter.apply(files);
             writeOrdinaryAndRestrictedEntry();
             JsonObject exclusion = write(consent("deny", EXCLUDED));
             String later = textAt(write(note(LATER)), "/meta/versionId");

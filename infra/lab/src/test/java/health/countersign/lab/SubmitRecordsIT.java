@@ -257,7 +257,7 @@ class SubmitRecordsIT {
                 found -> found.contains("text/plain") && found.contains("application/pdf"));
         assertThat(documents).contains(Base64.getEncoder().encodeToString(content.getBytes(UTF_8)));
         cli.run("submit", write("large", content.repeat(2)).toString(), "--patient", patient)
-                .is(ExitCode.NO, "Attachments are not enabled yet");
+                .is(ExitCode.OK, "committed");
     }
 
     /** Registers one fixed person, waits until the reader has the new Patient, and returns the Patient's id. */

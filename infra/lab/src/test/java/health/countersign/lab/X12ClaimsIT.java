@@ -303,13 +303,14 @@ class X12ClaimsIT extends X12GatewayTestBase {
     }
 
     @Test
-    void veryLargeClaimIsDeliveredWithWarningsWhileAttachmentsAreUnavailable() throws IOException {
+    void veryLargeClaimIsDeliveredShortenedWithItsOriginal() throws IOException {
         String notes = ("K3*" + "X".repeat(80) + "~").repeat(5_000);
 
         billNewPatient("L", notes);
 
         assertThat(submit(claim("L", "1", "100", notes)).text())
-                .contains("warning: claim-shortened", "warning: original-not-stored");
+                .contains("warning: claim-shortened")
+                .doesNotContain("original-not-stored");
     }
 
     @Test

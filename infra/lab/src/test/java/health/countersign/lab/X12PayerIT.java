@@ -9,9 +9,7 @@ import static health.countersign.platform.http.JsonTemplates.textAt;
 import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.client.Response;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -21,18 +19,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a payer can take part through X12 alone, and that providers can ask about eligibility in X12. */
 class X12PayerIT extends X12PayerTestBase {
     private static final String NAME = "NM1*QC*1*EXAMPLE*ANN~";
-
-    /** Whole checks and split claims need a protocol feature. */
-    @BeforeAll
-    static void enableFeatures() {
-        FirstAmendmentSubmitter.apply(new ConsortiumDirectoryLayout(directory.resolve("data")));
-    }
 
     @Test
     void claimAndRemittanceTravelThroughTheFolders() throws IOException {

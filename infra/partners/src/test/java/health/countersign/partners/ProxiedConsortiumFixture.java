@@ -21,7 +21,6 @@ import health.countersign.embedded.broker.EmbeddedBroker;
 import health.countersign.embedded.ledger.EmbeddedLedgerNode;
 import health.countersign.embedded.ledger.LedgerSettings;
 import health.countersign.insurance.InsuranceRules;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalPorts;
 import health.countersign.ledger.Ed25519;
 import health.countersign.medical.MedicalRules;
@@ -71,10 +70,7 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
         this.files = new ConsortiumDirectoryLayout(directory);
     }
 
-    /**
-     * Creates a consortium in the directory and starts all its components. Then amends the consortium document to
-     * enable the newer protocol features.
-     */
+    /** Creates a consortium in the directory and starts all its components. */
     static ProxiedConsortiumFixture start(Vertx vertx, ReverseProxy proxy, Path directory) throws IOException {
         ProxiedConsortiumFixture organizations = new ProxiedConsortiumFixture(vertx, proxy, directory);
         organizations.start();
@@ -109,7 +105,6 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
                             .put("public-url", publicUrl)
                             .put("bulk-export", true));
         }
-        FirstAmendmentSubmitter.apply(files);
     }
 
     /**

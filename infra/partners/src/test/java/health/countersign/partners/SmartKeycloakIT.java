@@ -118,11 +118,13 @@ class SmartKeycloakIT {
         createScope("launch/patient", json("""
                 {name: 'patient', protocol: 'openid-connect', protocolMapper: 'script-patient.js',
                  config: {'claim.name': 'patient', 'access.token.claim': 'true', 'access.tokenResponse.claim': 'true'}}
+                """), json("""
+                {name: 'fhirUser', protocol: 'openid-connect', protocolMapper: 'oidc-usermodel-attribute-mapper',
+                 config: {'user.attribute': 'fhirUser', 'claim.name': 'fhirUser', 'access.token.claim': 'true'}}
                 """));
         createScope("fhirUser", json("""
                 {name: 'fhirUser', protocol: 'openid-connect', protocolMapper: 'oidc-usermodel-attribute-mapper',
-                 config: {'user.attribute': 'fhirUser', 'claim.name': 'fhirUser', 'id.token.claim': 'true',
-                          'access.token.claim': 'true'}}
+                 config: {'user.attribute': 'fhirUser', 'claim.name': 'fhirUser', 'id.token.claim': 'true'}}
                 """));
         createScope("patient/*.read");
     }

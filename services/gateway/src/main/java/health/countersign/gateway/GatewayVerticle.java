@@ -19,13 +19,13 @@ import health.countersign.gateway.hl7v2.feed.MllpSender;
 import health.countersign.gateway.hl7v2.feed.OutboundFeed;
 import health.countersign.gateway.http.GatewayAddressFile;
 import health.countersign.gateway.http.MessagesApi;
+import health.countersign.gateway.http.SecurityApi;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.subscription.SubscriptionModule;
 import health.countersign.gateway.subscription.SubscriptionProblems;
 import health.countersign.gateway.x12.WatchedFolder;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Authenticator;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.RequestSpan;
@@ -77,12 +77,8 @@ public final class GatewayVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        if (settings.auth().privacy() == PrivacyMode.LEGACY) {
-            LOG.atWarn()
-                    .log("messages are served even if the read cannot be recorded in the audit log;"
-                            + " set 'auth.privacy: strict' when your member service is upgraded");
-        }
-        return Authenticator.open(vertx, settings.auth(), platform.clock())
+        return Authenticator.open(
+                        vertx, settings.auth().withDefaultOrganization(settings.organization()), platform.clock())
                 .compose(authenticator -> Journal.open(vertx, settings.journal(), platform.clock())
                         .compose(journal -> start(journal, authenticator)))
                 .recover(failure -> stop().transform(stopped -> Future.failedFuture(failure)));
@@ -103,8 +99,7 @@ public final class GatewayVerticle extends VerticleBase {
                 .addInformational("service", service::available)
                 .addInformational("issuers", authenticator::available);
         Router router = createRouter(tracer, authenticator);
-        MessageReadAuditor auditor =
-                new MessageReadAuditor(service, receiver, settings.auth().privacy());
+        MessageReadAuditor auditor = new MessageReadAuditor(service, receiver);
         ErasureScheduler erasures = createErasureScheduler(receiver, service);
         new MessagesApi(settings.organization(), journal, receiver, service, auditor, erasures).mount(router);
         new DocumentAssignmentApi(settings.organization(), receiver, service.fhir()).mount(router);
@@ -136,6 +131,7 @@ public final class GatewayVerticle extends VerticleBase {
         RequestSpan.mount(router, tracer);
         router.route("/v1/*").handler(new BearerAuthHandler(authenticator));
         router.route("/fhir/*").handler(new BearerAuthHandler(authenticator));
+        new SecurityApi(settings.organization(), settings.mllp(), settings.feeds()).mount(router);
         return router;
     }
 
@@ -197,7 +193,7 @@ public final class GatewayVerticle extends VerticleBase {
                 formats.add(acks);
                 stopActions.push(acks::close);
             });
-            platform.reportCertificate(vertx, "mllp-" + name, endpoint.certificate());
+            platform.reportCertificate(vertx, "mllp-" + name, endpoint.tls().certificate());
             MllpServer mllp = new MllpServer(vertx, endpoint, format, receiver);
             endpoints.add(mllp.start().andThen(listening -> {
                 if (listening.succeeded()) {

@@ -50,6 +50,11 @@ public record NotificationSettings(
     public NotificationSettings {
         services = Map.copyOf(services);
         services.keySet().forEach(OrganizationId::new);
+        if (webhooks.organization().isEmpty()
+                && !auth.issuers().values().stream().allMatch(AuthSettings.Issuer::namesOrganizations)) {
+            throw new IllegalArgumentException("the local issuer under 'auth.issuers' must list under"
+                    + " 'organizations' those that its tokens may name. See docs/how-to/upgrade.md#from-050");
+        }
         if (window < 1_000) {
             throw new IllegalArgumentException(
                     "'window' (the number of notifications buffered in memory) must be at least 1000");

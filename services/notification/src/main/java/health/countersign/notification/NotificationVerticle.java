@@ -18,6 +18,7 @@ import health.countersign.notification.stream.SubscriptionAuditor;
 import health.countersign.notification.stream.SubscriptionDependencies;
 import health.countersign.notification.webhook.WebhookCoordinator;
 import health.countersign.platform.VerticleDependencies;
+import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.BrowserSignInConfiguration;
 import health.countersign.platform.auth.SmartConfiguration;
@@ -78,9 +79,13 @@ public final class NotificationVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        AuthSettings auth = settings.webhooks()
+                .organization()
+                .map(settings.auth()::withDefaultOrganization)
+                .orElse(settings.auth());
         return vertx.executeBlocking(
                         () -> ConsortiumAndMessageCatalog.read(settings.consortium(), settings.catalogue(), verifier))
-                .compose(config -> Authenticator.open(vertx, settings.auth(), platform.clock())
+                .compose(config -> Authenticator.open(vertx, auth, platform.clock())
                         .compose(authenticator ->
                                 startPipeline(config).compose(cursors -> serve(config, authenticator, cursors))));
     }
@@ -153,7 +158,9 @@ public final class NotificationVerticle extends VerticleBase {
                 .mount(router);
         NotificationApi.mountPage(router);
         Dashboard.mount(
-                router, BrowserSignInConfiguration.of(SmartConfiguration.of(settings.auth())), settings.services());
+                router,
+                BrowserSignInConfiguration.of(SmartConfiguration.of(settings.auth()), "cards:read cards:write"),
+                settings.services());
         platform.reportCertificate(vertx, "http", settings.http().certificate());
         return HttpServerFactory.serve(vertx, router, settings.http()).onSuccess(serving -> server = serving);
     }

@@ -1,5 +1,6 @@
 package health.countersign.notification;
 
+import health.countersign.platform.auth.SingleIssuerSettingsFactory;
 import health.countersign.processes.ChildJvmProcess;
 import health.countersign.processes.FreePortAllocator;
 import io.vertx.core.json.JsonObject;
@@ -18,7 +19,13 @@ record ChildReplica(ChildJvmProcess program, int port) implements AutoCloseable 
     static ChildReplica start(NotificationFixture fixture, Path directory, Map<String, Object> webhooks)
             throws IOException {
         int port = FreePortAllocator.take(1).get(0);
-        Map<String, Object> issuer = Map.of("issuer", "http://issuer.local", "jwks", "jwks.json");
+        Map<String, Object> issuer = Map.of(
+                "issuer",
+                "http://issuer.local",
+                "jwks",
+                "jwks.json",
+                "organizations",
+                SingleIssuerSettingsFactory.ORGANIZATIONS);
         JsonObject settings = new JsonObject()
                 .put("management", Map.of("port", 0))
                 .put("http", Map.of("port", port))

@@ -56,23 +56,22 @@ public final class AmendmentBuilder {
         partners.putAll(before.document().partners());
         withPartners = !partners.isEmpty();
         chain = before.chain();
-        enablesFeatures = before.amendment().isEmpty();
+        enablesFeatures = before.usesOriginalProtocol();
         hidesWithheld = !before.announcesWithheldEntries();
     }
 
     /**
-     * Fails if the consortium has never been amended, because its first amendment cannot include edits to members and
-     * policies. The purpose of the first amendment is to prove that all members have upgraded their software, which
-     * each member shows by signing it.
+     * Fails if the consortium {@linkplain Epoch#usesOriginalProtocol uses the original protocol}. Its first amendment
+     * must enable the protocol features, and may otherwise only remove members.
      */
     public void requireFirstAmendment() {
-        if (before.amendment().isEmpty()) {
-            throw new FoundingException(
-                    "the first amendment cannot include changes that add members, replace keys, move"
-                            + " Kafka or change the ledger's validators. It can change section access, policies or"
-                            + " partners only if it also removes a member. Its purpose is to confirm that"
-                            + " all members have upgraded their software. Run 'consortium amend' without"
-                            + " options first, then make your changes in a second amendment");
+        if (before.usesOriginalProtocol()) {
+            throw new FoundingException("this consortium was founded without protocol features, so"
+                    + " the first amendment cannot include changes that add members, replace keys, move"
+                    + " Kafka or change the ledger's validators. It can change section access, policies or"
+                    + " partners only if it also removes a member. Its purpose is to confirm that"
+                    + " all members have upgraded their software. Run 'consortium amend' without"
+                    + " options first, then make your changes in a second amendment");
         }
     }
 
@@ -137,8 +136,8 @@ public final class AmendmentBuilder {
     }
 
     /**
-     * Enables all protocol features that this release supports. Only the first amendment does so by default, because a
-     * member that has not upgraded cannot sign or follow an amendment that enables a feature unknown to it.
+     * Enables all protocol features that this release supports. Only the first amendment of a consortium without
+     * features does so by default, because a member that has not upgraded cannot follow such an amendment.
      */
     public void enableSupportedFeatures() {
         enablesFeatures = true;

@@ -35,6 +35,8 @@ public final class AgreementFormatter {
         lines.add("");
         lines.addAll(partners(document));
         lines.add("");
+        lines.add("Protocol features: "
+                + (document.features().isEmpty() ? "none" : String.join(", ", document.features())));
         lines.add("Batches are signed by " + document.sealPolicy().text());
         lines.addAll(file.network()
                 .map(AgreementFormatter::network)

@@ -178,6 +178,7 @@ public record FounderDirectory(Path directory, Ed25519 ed25519, Optional<Transit
             throw new FoundingException(
                     directory + " already contains a founded consortium; there is nothing left to sign");
         }
+        file.requireAllFeatures();
         OrganizationId self = ownMember().organization().id();
         FoundingDraftFile all = Optional.of(foundingFile())
                 .filter(Files::exists)

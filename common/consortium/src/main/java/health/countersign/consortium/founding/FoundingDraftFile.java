@@ -6,6 +6,7 @@ import health.countersign.consortium.keys.PlannedFoundingMember;
 import health.countersign.domain.BlockchainTrustAnchor;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.Digest;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.SignatureVerifier;
@@ -170,7 +171,7 @@ public record FoundingDraftFile(List<MemberFile> members, ConsortiumDraft draft,
         }
     }
 
-    /** Returns 2 if the file has ledger nodes. Other files keep version 1, so that earlier releases can read them. */
+    /** The format version follows from the content: 2 adds the ledger nodes. */
     private long formatVersion() {
         return genesisTime.isPresent() ? 2 : 1;
     }
@@ -192,6 +193,18 @@ public record FoundingDraftFile(List<MemberFile> members, ConsortiumDraft draft,
     public Map<OrganizationId, URI> services() {
         return members.stream()
                 .collect(Collectors.toMap(member -> member.organization().id(), MemberFile::service));
+    }
+
+    /**
+     * Checks that the draft enables all protocol features. A draft by release 0.5.0 enables none.
+     *
+     * @throws FoundingException if a feature is missing
+     */
+    public void requireAllFeatures() {
+        if (!Epoch.first(draft.document()).missingFeatures().isEmpty()) {
+            throw new FoundingException("the founding file does not enable all protocol features, so the consortium"
+                    + " would refuse writes; ask its author to run 'consortium draft' again with this release");
+        }
     }
 
     /** Describes which founders have yet to sign. Returns empty if all have signed. */

@@ -113,7 +113,7 @@ public record MemberFile(
         ConsortiumExchangeFileCodec.write(file, KIND, formatVersion(), tree());
     }
 
-    /** Returns 2 if the file has a ledger node. Other files keep version 1, so that earlier releases can read them. */
+    /** The format version follows from the content: 2 adds the ledger node. */
     private long formatVersion() {
         return ledgerNode.isPresent() ? 2 : 1;
     }

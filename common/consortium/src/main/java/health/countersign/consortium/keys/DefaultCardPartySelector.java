@@ -177,7 +177,8 @@ public final class DefaultCardPartySelector {
                 document.sections(),
                 document.sealPolicy(),
                 document.ledger(),
-                sorted);
+                sorted,
+                document.features());
     }
 
     private void validatePartners(OrganizationId member, List<OrganizationId> partners) {

@@ -6,6 +6,7 @@ import health.countersign.domain.EndorsementPolicy;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyParser;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionAccessRules;
@@ -127,8 +128,8 @@ public record FoundingTerms(
     }
 
     /**
-     * Creates the first version of the consortium document, once the founders have keys. The agreement must meet these
-     * requirements:
+     * Creates the first version of the consortium document, once the founders have keys. The document enables all
+     * protocol features. The agreement must meet these requirements:
      *
      * <ul>
      *   <li>The founders must be able to satisfy every policy.
@@ -154,7 +155,8 @@ public record FoundingTerms(
                 sections,
                 sealPolicy,
                 ledger,
-                Map.of());
+                Map.of(),
+                ProtocolFeature.supportedNames());
         requireSignerLimit(bare);
         Map<OrganizationId, List<OrganizationId>> lists = partners.orElseGet(
                 () -> organizations.size() > MAX_WITHOUT_PARTNERS ? DefaultCardPartySelector.defaults(bare) : Map.of());

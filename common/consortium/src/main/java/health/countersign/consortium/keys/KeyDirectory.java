@@ -245,7 +245,7 @@ public record KeyDirectory(Path directory, Ed25519 ed25519, Optional<TransitClie
 
     TransitClient requireTransit() {
         return transit.orElseThrow(() -> new KeyServiceException("the keys in " + directory + " need a key service:"
-                + " set 'vault.url' and 'vault.token-file' for the service, or pass --vault to the command"));
+                + " add the section 'vault' to the service's settings, or pass --vault to the command"));
     }
 
     /**

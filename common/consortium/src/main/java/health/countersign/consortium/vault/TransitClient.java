@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
@@ -28,6 +29,12 @@ public final class TransitClient implements AutoCloseable {
     private static final List<String> UNSAFE =
             List.of("exportable", "allow_plaintext_backup", "imported_key", "derived");
 
+    /**
+     * By default, OpenBao accepts 1,000 JSON strings in a request, including field names, and a message takes two.
+     * Vault accepts 10,000 array elements.
+     */
+    private static final int MAX_BATCH_SIZE = 250;
+
     private static final Duration MIN_COMMAND_TIMEOUT = Duration.ofSeconds(30);
 
     private final VaultConnection connection;
@@ -40,9 +47,11 @@ public final class TransitClient implements AutoCloseable {
                 .register(metrics);
     }
 
-    /** Creates the client of a service. */
+    /** Creates the client of a service, which renews its token until it is closed. */
     public static TransitClient forService(VaultSettings settings, MeterRegistry metrics) {
-        return new TransitClient(new VaultConnection(settings, settings.timeout()), metrics);
+        VaultConnection connection = new VaultConnection(settings, settings.timeout());
+        connection.startRenewal(metrics);
+        return new TransitClient(connection, metrics);
     }
 
     /** Creates the client of a command. A command delays no writes and does not retry, so it waits longer. */
@@ -101,8 +110,16 @@ public final class TransitClient implements AutoCloseable {
         return description;
     }
 
-    /** Signs all messages in one request. The signatures are not verified yet. */
+    /** Signs all messages in batches. The signatures are not verified yet. */
     List<byte[]> sign(TransitKey key, List<byte[]> messages) {
+        List<byte[]> signatures = new ArrayList<>();
+        for (int from = 0; from < messages.size(); from += MAX_BATCH_SIZE) {
+            signatures.addAll(signBatch(key, messages.subList(from, Math.min(from + MAX_BATCH_SIZE, messages.size()))));
+        }
+        return signatures;
+    }
+
+    private List<byte[]> signBatch(TransitKey key, List<byte[]> messages) {
         JsonArray inputs = new JsonArray();
         messages.forEach(message -> inputs.add(JsonObject.of("input", encode(message))));
         long start = System.nanoTime();

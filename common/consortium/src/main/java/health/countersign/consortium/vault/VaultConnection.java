@@ -1,21 +1,17 @@
 package health.countersign.consortium.vault;
 
-import health.countersign.platform.client.BoundedHttpClient;
-import health.countersign.platform.client.BoundedHttpClient.Reply;
+import health.countersign.consortium.vault.VaultHttpClient.Response;
 import health.countersign.platform.http.SignerUnavailableException;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -33,53 +29,70 @@ import org.slf4j.LoggerFactory;
  * request without a response, all requests fail at once until a background probe gets a response.
  */
 final class VaultConnection implements AutoCloseable {
-    private static final int MAX_RESPONSE_BYTES = 4_000_000;
     private static final long PROBE_MILLIS = 250;
+
+    /** A login includes a request to Kubernetes. It continues in the background after a caller has stopped waiting. */
+    private static final Duration MIN_AUTH_TIMEOUT = Duration.ofSeconds(10);
+
     private static final Logger LOG = LoggerFactory.getLogger(VaultConnection.class);
 
     /**
      * A separate event loop, so that a busy service neither delays signatures nor causes false timeouts. Another thread
      * creates it, because Vert.x logs a warning if one of its own threads does.
      */
-    private final Vertx vertx = CompletableFuture.supplyAsync(
-                    () -> Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setUseDaemonThread(true)))
+    private final Context context = CompletableFuture.supplyAsync(
+                    () -> Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setUseDaemonThread(true))
+                            .getOrCreateContext())
             .join();
 
+    private final Vertx vertx = context.owner();
     private final VaultSettings settings;
     private final Duration timeout;
-    private final BoundedHttpClient http;
+    private final VaultHttpClient http;
+    private final VaultHttpClient authHttp;
+    private final TokenProvider tokens;
 
     /** The description of the current outage, or null while the server responds. */
     private final AtomicReference<String> outage = new AtomicReference<>();
 
-    private volatile String token;
-
     VaultConnection(VaultSettings settings, Duration timeout) {
         this.settings = settings;
         this.timeout = timeout;
-        this.http = new BoundedHttpClient(vertx, timeout, MAX_RESPONSE_BYTES);
+        this.http = new VaultHttpClient(vertx, settings, timeout);
+        this.authHttp = new VaultHttpClient(vertx, settings, Collections.max(List.of(timeout, MIN_AUTH_TIMEOUT)));
+        this.tokens = new TokenProvider(vertx, settings, authHttp);
+    }
+
+    /** Renews the token in the background until this connection is closed. */
+    void startRenewal(MeterRegistry metrics) {
+        TokenRenewer renewer = new TokenRenewer(vertx, authHttp, tokens);
+        renewer.registerMetrics(metrics);
+        context.runOnContext(v -> renewer.run());
     }
 
     /** Returns the {@code data} of the response, or empty if the path names no existing object. */
     Optional<JsonObject> get(String path) {
-        Reply reply = send(headers -> http.get(settings.urlOf(path), headers));
+        Response response = send(token -> http.get(inEngine(path), token));
         // A wrong mount also yields 404, but with an error message.
-        boolean absent =
-                reply.status() == 404 && new JsonArray().equals(json(reply).getValue("errors"));
-        return absent ? Optional.empty() : Optional.of(data(path, reply));
+        boolean absent = response.status() == 404
+                && new JsonArray().equals(response.body().getValue("errors"));
+        return absent ? Optional.empty() : Optional.of(data(response));
     }
 
     /** Returns the {@code data} of the response, which is empty if the response has no body. */
     JsonObject post(String path, JsonObject body) {
-        Buffer bytes = body.toBuffer();
-        return data(path, send(headers -> http.post(settings.urlOf(path), headers, bytes)));
+        return data(send(token -> http.post(inEngine(path), token, body)));
     }
 
     void delete(String path) {
-        data(path, send(headers -> http.delete(settings.urlOf(path), headers)));
+        data(send(token -> http.delete(inEngine(path), token)));
     }
 
-    private Reply send(Function<Map<String, String>, Future<Reply>> request) {
+    private String inEngine(String path) {
+        return settings.mount() + "/" + path;
+    }
+
+    private Response send(Function<String, Future<Response>> request) {
         if (Context.isOnEventLoopThread()) {
             throw new IllegalStateException("the key service must not be called on an event loop");
         }
@@ -87,21 +100,32 @@ final class VaultConnection implements AutoCloseable {
         if (known != null) {
             throw new SignerUnavailableException(known);
         }
-        String used = token == null ? readToken() : token;
-        Reply reply = exchange(request, headers(used));
-        return reply.status() == 403 && !readToken().equals(used) ? exchange(request, headers(token)) : reply;
+        CompletableFuture<Response> response = new CompletableFuture<>();
+        context.runOnContext(v -> tokens.get()
+                .compose(token -> sendWith(token, request))
+                .onSuccess(response::complete)
+                .onFailure(response::completeExceptionally));
+        return await(response);
     }
 
-    private Reply exchange(Function<Map<String, String>, Future<Reply>> request, Map<String, String> headers) {
-        CompletableFuture<Reply> reply = new CompletableFuture<>();
-        vertx.runOnContext(v -> Future.succeededFuture(headers)
-                .compose(request)
-                .onSuccess(reply::complete)
-                .onFailure(reply::completeExceptionally));
+    /** Repeats the request once if the token is rejected and another one is available. */
+    private Future<Response> sendWith(String token, Function<String, Future<Response>> request) {
+        return request.apply(token).compose(response -> {
+            if (response.status() != 403) {
+                return Future.succeededFuture(response);
+            }
+            return tokens.replace(token)
+                    .compose(next -> next.equals(token) ? Future.succeededFuture(response) : request.apply(next));
+        });
+    }
+
+    private Response await(CompletableFuture<Response> response) {
         try {
-            return reply.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failed) {
-            throw beginOutage(failed.getCause().getMessage());
+            throw failed.getCause() instanceof SignerUnavailableException noToken
+                    ? noToken
+                    : beginOutage(failed.getCause().getMessage());
         } catch (TimeoutException late) {
             throw beginOutage("no response within " + timeout.toMillis() + " ms");
         } catch (InterruptedException interrupted) {
@@ -114,71 +138,41 @@ final class VaultConnection implements AutoCloseable {
         String message = "cannot reach the key service at " + settings.url() + ": " + cause;
         if (outage.compareAndSet(null, message)) {
             LOG.atWarn().addKeyValue("failure", message).log("the key service is unavailable");
-            probeLater();
+            context.runOnContext(v -> probeLater());
         }
         return new SignerUnavailableException(message);
     }
 
-    /** Any response ends the outage, so the key that the probe requests need not exist. */
+    /** Any response ends the outage, so the probe needs neither an existing key nor a token. It waits for a login. */
     private void probeLater() {
         vertx.setTimer(
                 PROBE_MILLIS,
-                fired -> http.get(settings.urlOf("keys/countersign-probe"), headers(token))
+                fired -> tokens.get()
+                        .otherwise("")
+                        .compose(token -> http.get(inEngine("keys/countersign-probe"), token))
                         .onFailure(failure -> probeLater())
-                        .onSuccess(reply -> {
+                        .onSuccess(response -> {
                             outage.set(null);
                             LOG.atInfo().log("the key service responds again");
                         }));
     }
 
-    private Map<String, String> headers(String accessToken) {
-        Map<String, String> headers = new HashMap<>(
-                Map.of("X-Vault-Token", accessToken, "X-Vault-Request", "true", "Content-Type", "application/json"));
-        settings.namespace().ifPresent(namespace -> headers.put("X-Vault-Namespace", namespace));
-        return headers;
-    }
-
-    /** A missing token is a transient failure, because an agent may be about to write the file. */
-    private String readToken() {
-        String text;
-        try {
-            text = Files.readString(settings.tokenFile()).strip();
-        } catch (IOException unreadable) {
-            throw new SignerUnavailableException("cannot read the key service's token from " + settings.tokenFile()
-                    + "; check 'vault.token-file' and the file's permissions");
+    private JsonObject data(Response response) {
+        if (response.succeeded()) {
+            return response.section("data");
         }
-        if (!text.matches("\\p{Graph}+")) {
-            throw new SignerUnavailableException(settings.tokenFile() + " must contain only the key service's token");
-        }
-        token = text;
-        return text;
-    }
-
-    private JsonObject data(String path, Reply reply) {
-        int status = reply.status();
-        JsonObject body = json(reply);
-        if (status / 100 == 2) {
-            return body.getValue("data") instanceof JsonObject data ? data : new JsonObject();
-        }
-        String message = "the key service responded to %s with HTTP status %d %s"
-                .formatted(settings.urlOf(path), status, body.getValue("errors", "[]"));
+        int status = response.status();
+        String message = response.describeFailure();
         if (status == 403) {
-            throw new SignerUnavailableException(
-                    message + "; check the token in " + settings.tokenFile() + ", its policy, and 'vault.mount'");
+            String credential = settings.tokenFile()
+                    .map(file -> "the token in " + file)
+                    .orElse("the role in 'vault.kubernetes.role'");
+            throw new SignerUnavailableException(message + "; check " + credential + ", its policy, and 'vault.mount'");
         }
         // A standby that has not caught up responds with 412, and a sealed server with 503.
         throw status >= 500 || status == 412 || status == 429
                 ? new SignerUnavailableException(message)
                 : new KeyServiceException(message + "; check the settings under 'vault' and the key files");
-    }
-
-    /** A load balancer can respond with HTML, and status 204 has no body. */
-    private static JsonObject json(Reply reply) {
-        try {
-            return new JsonObject(reply.body());
-        } catch (DecodeException notJson) {
-            return new JsonObject();
-        }
     }
 
     @Override

@@ -13,17 +13,19 @@ import java.util.stream.Stream;
  *
  * @param url the address of the server, which must use HTTPS unless it is on the loopback interface
  * @param mount the path at which the transit engine is mounted
- * @param tokenFile the file with the access token; it is read again whenever the server rejects the token
+ * @param tokenFile the file with the access token, which may be replaced at any time
+ * @param kubernetes the login that provides the token if there is no token file
  * @param timeout the maximum time to wait for a response
  */
 public record VaultSettings(
         URI url,
         @Default("transit") String mount,
         Optional<String> namespace,
-        Path tokenFile,
+        Optional<Path> tokenFile,
+        Optional<KubernetesLoginSettings> kubernetes,
         @Default("1s") Duration timeout) {
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
-    private static final Pattern PATH = Pattern.compile("\\w[\\w.-]*(/\\w[\\w.-]*)*");
+    static final Pattern PATH = Pattern.compile("\\w[\\w.-]*(/\\w[\\w.-]*)*");
 
     public VaultSettings {
         if (url.getHost() == null || url.getUserInfo() != null || url.getQuery() != null || url.getFragment() != null) {
@@ -38,13 +40,16 @@ public record VaultSettings(
             throw new IllegalArgumentException(
                     "'mount' and 'namespace' must be paths without a slash at either end, such as hospital/transit");
         }
+        if (tokenFile.isPresent() == kubernetes.isPresent()) {
+            throw new IllegalArgumentException("must have either 'token-file' or 'kubernetes.role', but not both");
+        }
         if (timeout.toMillis() < 1) {
             throw new IllegalArgumentException("'timeout' must be at least 1ms");
         }
     }
 
-    /** Returns the URL of a path in the transit engine. */
+    /** Returns the URL of a path in the key service's API. */
     String urlOf(String path) {
-        return url.toString().replaceFirst("/+$", "") + "/v1/" + mount + "/" + path;
+        return url.toString().replaceFirst("/+$", "") + "/v1/" + path;
     }
 }

@@ -1,32 +1,25 @@
 package health.countersign.consortium.vault;
 
+import static health.countersign.consortium.vault.StubKeyService.KEY;
+import static health.countersign.consortium.vault.StubKeyService.LOGIN;
+import static health.countersign.consortium.vault.StubKeyService.SIGN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import health.countersign.domain.Signature;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.SigningKey;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.SignerUnavailableException;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,51 +27,83 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the client against a stub that can misbehave in ways that a real key service does not. */
 class TransitClientTest {
     private static final Ed25519 ED25519 = Ed25519.preferred();
-    private static final TransitKey KEY = new TransitKey("countersign-approval", 1);
+    private static final StubKeyService.Token TOKEN = new StubKeyService.Token(60, 60, true);
+    private static final String KUBERNETES = "kubernetes: {role: service, mount: cluster, jwt-file: jwt}";
     private static final byte[] MESSAGE = {1};
-
-    private final AtomicInteger signingRequests = new AtomicInteger();
-    private volatile SigningKey held = ED25519.signingKey(Ed25519.newSeed());
-    private volatile String validToken = "first";
-    private volatile String property = "supports_signing";
-    private volatile boolean disconnects;
 
     @TempDir
     private Path folder;
 
-    private HttpServer server;
+    @AutoClose
+    private StubKeyService vault;
+
+    @AutoClose
     private TransitClient client;
+
     private SigningKey key;
 
     @BeforeEach
     void start() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/v1/transit/", this::respond);
-        server.start();
-        Files.writeString(folder.resolve("token"), validToken + "\n");
-        client = TransitClient.forCommand(
-                settings("http://127.0.0.1:" + server.getAddress().getPort()));
-        key = client.signingKey(KEY, ED25519);
-    }
-
-    @AfterEach
-    void stop() {
-        client.close();
-        server.stop(0);
+        vault = new StubKeyService();
+        vault.tokens.put("first", TOKEN);
+        Files.writeString(folder.resolve("token"), "first\n");
+        connect("token-file: token");
     }
 
     @Test
     void signsManyMessagesInOneRequest() {
         List<byte[]> messages = List.of(MESSAGE, new byte[] {2}, new byte[] {3});
 
-        assertThat(key.signAll(messages)).isEqualTo(held.signAll(messages));
+        assertThat(key.signAll(messages)).isEqualTo(vault.held.signAll(messages));
         assertThat(key.signAll(List.of())).isEmpty();
-        assertThat(signingRequests).hasValue(1);
+        assertThat(vault.count(SIGN)).isOne();
+    }
+
+    @Test
+    void splitsBatchThatExceedsTheJsonLimitOfOpenBao() {
+        List<byte[]> messages = IntStream.range(0, 501)
+                .mapToObj(i -> ByteBuffer.allocate(Integer.BYTES).putInt(i).array())
+                .toList();
+
+        assertThat(key.signAll(messages)).isEqualTo(vault.held.signAll(messages));
+    }
+
+    @Test
+    void logsInWithTheCurrentJwtWhenItsTokenIsRejected() throws IOException {
+        logIn();
+        vault.tokens.clear();
+        vault.validJwt = "rotated";
+        Files.writeString(folder.resolve("jwt"), vault.validJwt);
+
+        assertThat(key.sign(MESSAGE)).isEqualTo(vault.held.sign(MESSAGE));
+    }
+
+    @Test
+    void deniedRequestsDoNotEachCauseALogin() throws IOException {
+        logIn();
+        vault.failures.put(SIGN, 403);
+
+        for (int attempt = 0; attempt < 20; attempt++) {
+            assertThatThrownBy(() -> key.sign(MESSAGE)).hasMessageContaining("vault.kubernetes.role");
+        }
+        assertThat(vault.count(LOGIN)).isLessThan(20);
+    }
+
+    @Test
+    void failedLoginNamesTheRoleButNotTheJwt() throws IOException {
+        logIn();
+        vault.tokens.clear();
+        Files.writeString(folder.resolve("jwt"), "expired-jwt");
+
+        assertThatThrownBy(() -> key.sign(MESSAGE))
+                .isInstanceOf(SignerUnavailableException.class)
+                .hasMessageContaining("role 'service'")
+                .hasMessageNotContaining("expired-jwt");
     }
 
     @Test
     void rejectsSignatureOfAnotherKey() {
-        held = ED25519.signingKey(Ed25519.newSeed());
+        vault.held = ED25519.signingKey(Ed25519.newSeed());
 
         assertThatThrownBy(() -> key.sign(MESSAGE)).isInstanceOf(SignerUnavailableException.class);
         assertThatThrownBy(key::requireAvailable).hasMessageContaining("no valid signature");
@@ -86,29 +111,30 @@ class TransitClientTest {
 
     @Test
     void rereadsRejectedToken() throws IOException {
-        validToken = "second";
+        vault.tokens.clear();
+        vault.tokens.put("second", TOKEN);
         assertThatThrownBy(() -> key.sign(MESSAGE)).hasMessageContaining("403");
 
-        Files.writeString(folder.resolve("token"), validToken);
-        assertThat(key.sign(MESSAGE)).isEqualTo(held.sign(MESSAGE));
+        Files.writeString(folder.resolve("token"), "second");
+        assertThat(key.sign(MESSAGE)).isEqualTo(vault.held.sign(MESSAGE));
     }
 
     @Test
     void failsWithoutRequestDuringAnOutage() {
-        disconnects = true;
+        vault.disconnects = true;
 
         for (int attempt = 0; attempt < 3; attempt++) {
             assertThatThrownBy(() -> key.sign(MESSAGE))
                     .satisfies(failure ->
                             assertThat(Problems.of(failure, 500).code()).isEqualTo("signer-unavailable"));
         }
-        assertThat(signingRequests).hasValue(1);
+        assertThat(vault.count(SIGN)).isOne();
     }
 
     @Test
     void rejectsUnsafeKeys() {
         for (String unsafe : List.of("exportable", "derived", "allow_plaintext_backup", "imported_key")) {
-            property = unsafe;
+            vault.property = unsafe;
             assertThatThrownBy(() -> client.signingKey(KEY, ED25519))
                     .isInstanceOf(KeyServiceException.class)
                     .hasMessageContaining(unsafe);
@@ -128,45 +154,31 @@ class TransitClientTest {
     }
 
     @Test
-    void settingsRequireHttpsExceptOnLoopback() {
+    void settingsRequireHttpsExceptOnLoopback() throws IOException {
         assertThatThrownBy(() -> settings("http://127.0.0.1.example")).hasMessageContaining("HTTPS");
-        assertThat(settings("https://vault.example/").urlOf("keys")).isEqualTo("https://vault.example/v1/transit/keys");
+        assertThat(settings("https://vault.example/").urlOf("transit/keys"))
+                .isEqualTo("https://vault.example/v1/transit/keys");
     }
 
-    private VaultSettings settings(String url) {
-        return new VaultSettings(
-                URI.create(url), "transit", Optional.of("ward"), folder.resolve("token"), Duration.ofSeconds(1));
-    }
-
-    private void respond(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            byte[] request = exchange.getRequestBody().readAllBytes();
-            JsonObject data = request.length == 0 ? describe() : sign(new JsonObject(Buffer.buffer(request)));
-            boolean allowed = validToken.equals(exchange.getRequestHeaders().getFirst("X-Vault-Token"))
-                    && "ward".equals(exchange.getRequestHeaders().getFirst("X-Vault-Namespace"));
-            if (!disconnects) {
-                exchange.sendResponseHeaders(allowed ? 200 : 403, 0);
-                exchange.getResponseBody()
-                        .write(JsonObject.of("data", data).toBuffer().getBytes());
-            }
+    @Test
+    void settingsRequireExactlyOneKindOfCredentials() {
+        for (String credentials : List.of("mount: transit", "token-file: token, " + KUBERNETES)) {
+            assertThatThrownBy(() -> vault.settings(folder, credentials)).hasMessageContaining("either 'token-file'");
         }
     }
 
-    private JsonObject describe() {
-        JsonObject version = JsonObject.of(
-                "public_key",
-                Base64.getEncoder().encodeToString(held.publicKey().bytes()));
-        return JsonObject.of("type", "ed25519", property, true, "keys", JsonObject.of("1", version));
+    private VaultSettings settings(String url) throws IOException {
+        return StubKeyService.parse(folder, "url: '" + url + "', token-file: token");
     }
 
-    private JsonObject sign(JsonObject request) {
-        signingRequests.incrementAndGet();
-        JsonArray results = new JsonArray();
-        for (Object item : request.getJsonArray("batch_input")) {
-            Signature signature = held.sign(Base64.getDecoder().decode(((JsonObject) item).getString("input")));
-            results.add(
-                    JsonObject.of("signature", "vault:v1:" + Base64.getEncoder().encodeToString(signature.bytes())));
-        }
-        return JsonObject.of("batch_results", results);
+    private void connect(String credentials) throws IOException {
+        client = TransitClient.forCommand(vault.settings(folder, credentials));
+        key = client.signingKey(KEY, ED25519);
+    }
+
+    private void logIn() throws IOException {
+        client.close();
+        Files.writeString(folder.resolve("jwt"), vault.validJwt);
+        connect(KUBERNETES);
     }
 }

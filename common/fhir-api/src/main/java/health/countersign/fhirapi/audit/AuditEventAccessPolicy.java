@@ -36,7 +36,7 @@ public record AuditEventAccessPolicy(Caller caller, boolean forPatient) {
                                 caller.subject(),
                                 caller.patient(),
                                 caller.guardianOf(),
-                                caller.practitioner(),
+                                caller.role(),
                                 caller.requestTime())
                         .access(permission, AuditEventRenderer.TYPE);
         if (level == FhirPermissionExtent.NONE) {

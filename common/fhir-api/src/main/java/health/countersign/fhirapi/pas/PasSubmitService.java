@@ -28,7 +28,6 @@ public record PasSubmitService(SharedApiDependencies member, FhirWriter writer, 
      * @param decisionDeadline the time at which a pended response is returned, in epoch milliseconds
      */
     public Future<PasReader.Submitted> submit(Sender sender, PasBundle bundle, long decisionDeadline) {
-        evidence.requireEnabled();
         if (!new LimitedWriterCheck(member.self().epoch(), member.self().id()).mayWrite("Claim")) {
             throw Problems.forbidden("This organization may not write claims. Send the request to the"
                     + " requesting provider's own service.");

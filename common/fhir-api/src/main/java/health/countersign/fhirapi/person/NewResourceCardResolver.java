@@ -281,8 +281,7 @@ public final class NewResourceCardResolver {
         return problem(
                 "The resource does not refer to a patient. Add a reference, or send it in a Bundle with its Patient"
                         + " and no other patient. To add a provider to the directory, send it in a Bundle without"
-                        + " patient data; this requires the protocol feature 'directory'. A home never goes to the"
-                        + " directory.");
+                        + " patient data. A home never goes to the directory.");
     }
 
     private static ProblemException problem(String detail) {

@@ -2,7 +2,6 @@ package health.countersign.fhirapi.plan;
 
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.label.LabelEffect;
@@ -34,7 +33,6 @@ public final class BundlePlanner {
     private final EntryWriteDecider decisions;
     private final LabelInheritance inheritance;
     private final BundleLabelPlanner labels;
-    private final boolean enforcesLabels;
 
     /** Creates a planner that searches only inline attachments for restricted facts. */
     public BundlePlanner(SqlSession session, BundleRequest bundle, WritableTypes writable, LocalMember self) {
@@ -50,7 +48,6 @@ public final class BundlePlanner {
             SqlSession session, BundleRequest bundle, WritableTypes writable, LocalMember self, AttachmentTexts texts) {
         this.resources = new ResourceRepository(session);
         this.sender = bundle.sender();
-        this.enforcesLabels = self.epoch().allows(ProtocolFeature.RESTRICTIONS);
         this.inheritance = new LabelInheritance(session, sender.caller(), texts);
         this.plans = new BundlePlanningWorkspace(
                 resources, bundle, new DirectoryEntrySelector(bundle, self.directory(session)));
@@ -106,7 +103,7 @@ public final class BundlePlanner {
 
     private BundlePlan buildPlan(boolean isRetry) {
         Map<Integer, RequestedResourceWrite> writes = decisions.writes();
-        Map<Integer, Confidentiality> inherited = enforcesLabels ? inheritLabels(writes) : new HashMap<>();
+        Map<Integer, Confidentiality> inherited = inheritLabels(writes);
         Map<Integer, LabelEffect> effects = labels.apply(writes, inherited.keySet(), isRetry);
         inherited.keySet().retainAll(writes.keySet());
         return new BundlePlan(

@@ -51,13 +51,11 @@ public final class ChangePartitioner {
         writes.forEach((index, write) -> indexes.put(key(write, write.entry().name()), index));
     }
 
-    /** Returns the key by which to separate resources with different confidentiality levels, payers, or both. */
-    public static Function<JsonNode, String> audienceKey(boolean byConfidentiality, boolean byPayer) {
-        return resource -> SecurityLabels.of(resource)
-                        .filter(level -> byConfidentiality)
-                        .map(Confidentiality::code)
-                        .orElse("")
-                + (byPayer ? ClaimPayerResolver.groupingKey(resource) : "");
+    /** Returns the key by which to separate resources with different confidentiality levels and, optionally, payers. */
+    public static Function<JsonNode, String> audienceKey(boolean byPayer) {
+        return resource ->
+                SecurityLabels.of(resource).map(Confidentiality::code).orElse("")
+                        + (byPayer ? ClaimPayerResolver.groupingKey(resource) : "");
     }
 
     /** The card and section that all entries of a change share. */

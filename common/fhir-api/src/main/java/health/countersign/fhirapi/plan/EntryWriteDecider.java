@@ -191,7 +191,7 @@ final class EntryWriteDecider {
     }
 
     private void requireGuardianMayWrite(EntryPlanState entryPlan, EntryDecision decision) {
-        if (sender.caller().isGuardian()) {
+        if (sender.caller().hasGuardianLimits()) {
             new GuardianWriteGuard(policy(SmartScopeOperation.UPDATE))
                     .require(entryPlan.card, write(entryPlan, decision).resource());
         }

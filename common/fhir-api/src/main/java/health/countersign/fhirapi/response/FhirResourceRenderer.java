@@ -159,20 +159,20 @@ public final class FhirResourceRenderer {
                             "replaced",
                             "Replaced by " + CLAIM + "/" + logicalId(resource.card(), later)));
         } else if (resource.type().equals(PermittingConsent.TYPE)) {
-            boolean enforced = resources.change(resource).equals(content.change())
-                    && ConsentEffect.of(
-                                    resources.session(),
-                                    resource.card(),
-                                    content.change(),
-                                    tree,
-                                    resources.latestAmendment(),
-                                    now)
-                            .enforced();
+            Optional<ConsentEffect> effect = resources
+                    .latestEpoch()
+                    .filter(epoch -> resources.change(resource).equals(content.change()))
+                    .map(epoch ->
+                            ConsentEffect.of(resources.session(), resource.card(), content.change(), tree, epoch, now));
+            boolean enforced = effect.filter(ConsentEffect::enforced).isPresent();
             addTag(
                     serverMeta,
                     meta,
                     PermittingConsent.effect(enforced),
                     enforced ? "Enforced" : "Recorded, not enforced");
+            effect.map(ConsentEffect::refusal)
+                    .filter(refusal -> !refusal.isEmpty())
+                    .ifPresent(refusal -> addTag(serverMeta, meta, refusal.code(), refusal.describe()));
         }
         if (isRevisedResponse(resource, content)) {
             addTag(serverMeta, meta, "revised", "Has earlier versions");

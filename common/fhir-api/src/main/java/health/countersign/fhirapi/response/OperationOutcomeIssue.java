@@ -1,6 +1,7 @@
 package health.countersign.fhirapi.response;
 
 import health.countersign.fhir.ValidationIssue;
+import health.countersign.member.submit.WriteGate;
 import health.countersign.platform.http.Problem;
 import java.util.HashMap;
 import java.util.List;
@@ -123,6 +124,7 @@ public record OperationOutcomeIssue(
     private static String type(Problem problem) {
         return switch (problem.code()) {
             case UnsupportedInteractionCheck.CODE, "type-unsupported" -> "not-supported";
+            case WriteGate.AMENDMENT_MISSING -> "business-rule";
             case "search-too-wide" -> "too-costly";
             default -> type(problem.status());
         };

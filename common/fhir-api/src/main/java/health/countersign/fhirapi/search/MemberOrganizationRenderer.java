@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhir.search.IndexedSearchValues;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.rules.resource.MemberReferenceResolver;
@@ -32,9 +30,9 @@ record MemberOrganizationRenderer(OrganizationDataVisibility visibility) {
         return resource.version().ord() == NOT_STORED;
     }
 
-    /** Returns the reference to a member's Organization, or empty if directories are not enabled. */
+    /** Returns the reference to a member's Organization. */
     Optional<String> reference(OrganizationId member) {
-        return epoch().map(enabled -> TYPE + "/" + CardId.directoryOf(member));
+        return visibility.epoch().map(known -> TYPE + "/" + CardId.directoryOf(member));
     }
 
     Optional<CurrentResourceVersion> find(String type, String id) {
@@ -58,7 +56,7 @@ record MemberOrganizationRenderer(OrganizationDataVisibility visibility) {
 
     /** Renders a member. Its version is the hash of the consortium document. */
     RenderedResource render(CurrentResourceVersion member) {
-        ChangeId version = new ChangeId(epoch().orElseThrow().hash().hex());
+        ChangeId version = new ChangeId(visibility.epoch().orElseThrow().hash().hex());
         ObjectNode resource = resource(ids().get(member.version().place()));
         resource.putObject("meta").put("versionId", version.hex());
         return new RenderedResource(TYPE, member.name(), member.card(), version, member.changed(), resource.toString());
@@ -81,7 +79,7 @@ record MemberOrganizationRenderer(OrganizationDataVisibility visibility) {
 
     /** Returns the current and former members in the order in which they joined. */
     private List<OrganizationId> ids() {
-        return epoch().stream()
+        return visibility.epoch().stream()
                 .flatMap(latest -> latest.all().stream())
                 .flatMap(each -> each.members().stream())
                 .distinct()
@@ -99,9 +97,5 @@ record MemberOrganizationRenderer(OrganizationDataVisibility visibility) {
         }
         return resource.put("active", visibility.epoch().orElseThrow().members().contains(member))
                 .put("name", visibility.names().apply(member.value()));
-    }
-
-    private Optional<Epoch> epoch() {
-        return visibility.epoch().filter(epoch -> epoch.allows(ProtocolFeature.DIRECTORY));
     }
 }

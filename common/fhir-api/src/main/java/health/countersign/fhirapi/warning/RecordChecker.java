@@ -240,7 +240,7 @@ public final class RecordChecker {
         return isServed && record.access().allows(entry) && (includesRestricted || !isRestricted(entry));
     }
 
-    /** In the privacy mode {@code legacy}, a restricted change can have entries without a label. */
+    /** A restricted change that release 0.5.0 or earlier wrote can have entries without a label. */
     private boolean isRestricted(CurrentResourceVersion entry) {
         Set<ChangeId> changes = restrictedChanges.computeIfAbsent(
                 entry.card(), new RestrictedChangeTable(record.resources().session())::of);

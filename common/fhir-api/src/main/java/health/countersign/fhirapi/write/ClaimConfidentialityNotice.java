@@ -1,20 +1,16 @@
 package health.countersign.fhirapi.write;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.RestrictedAudience;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.member.card.RestrictedEntryAccess;
-import health.countersign.member.claim.RestrictedCareFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
-import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.HashMap;
 import java.util.List;
@@ -40,21 +36,8 @@ record ClaimConfidentialityNotice(String code, String text) {
         if (header.isConfidentialClaim()) {
             entries.forEach(entry ->
                     notices.put(entry.name(), confidential(header.audience().orElseThrow())));
-        } else if (lacksProtection(session, header.card())) {
-            entries.stream()
-                    .filter(entry -> entry.type().equals("Claim"))
-                    .forEach(entry -> notices.put(entry.name(), unprotected()));
         }
         return notices;
-    }
-
-    private static boolean lacksProtection(SqlSession session, CardId card) {
-        return new ResourceRepository(session)
-                        .latestAmendment()
-                        .filter(amendment -> !amendment.features().contains(ProtocolFeature.CONFIDENTIAL_CLAIMS.wire())
-                                && !amendment.hidesWithheld())
-                        .isPresent()
-                && !new RestrictedCareFinder(session).of(card).isEmpty();
     }
 
     private static ClaimConfidentialityNotice confidential(RestrictedAudience audience) {
@@ -64,14 +47,6 @@ record ClaimConfidentialityNotice(String code, String text) {
                         .formatted(audience.members().stream()
                                 .map(OrganizationId::value)
                                 .collect(Collectors.joining(", "))));
-    }
-
-    private static ClaimConfidentialityNotice unprotected() {
-        return new ClaimConfidentialityNotice(
-                "claim-not-confidential",
-                ("The patient has restricted entries, which this claim may reveal to all providers and to guardians. To"
-                                + " prevent that, the consortium's members must enable the protocol feature '%s'.")
-                        .formatted(ProtocolFeature.CONFIDENTIAL_CLAIMS.wire()));
     }
 
     /** Adds this notice to the outcome of a response entry. */

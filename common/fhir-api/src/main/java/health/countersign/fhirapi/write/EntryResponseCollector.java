@@ -8,16 +8,24 @@ import health.countersign.fhirapi.plan.BundleRequest.Kind;
 import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
 import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.response.OperationOutcomeFormatter;
+import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.response.WrittenVersion;
+import health.countersign.member.access.ConsentEffect;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.Problem;
+import health.countersign.rules.resource.ConsentRefusal;
+import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.ProposalGroupFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.WrittenEntryFinder;
 import io.vertx.core.Future;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +126,38 @@ final class EntryResponseCollector {
                                 .collect(Collectors.toMap(
                                         WrittenVersion::entry, written -> written, (earlier, later) -> later)))
                 .onSuccess(all -> indexes.forEach(index -> results.put(index, written(index, all))))
-                .compose(all -> addClaimNotices(indexes, change));
+                .compose(all -> addClaimNotices(indexes, change))
+                .compose(v -> addRefusalNotices(indexes));
+    }
+
+    /** Tells the sender of each Consent which restrictions enforce it. */
+    private Future<Void> addRefusalNotices(List<Integer> indexes) {
+        List<Integer> consents = indexes.stream()
+                .filter(index -> bundle.write(index).entry().type().equals(PermittingConsent.TYPE))
+                .toList();
+        return SequentialFutures.each(
+                consents,
+                index -> store.read(session -> refusal(session, bundle.write(index)))
+                        .onSuccess(found -> found.ifPresent(refusal -> OperationOutcomeFormatter.addWarning(
+                                results.get(index),
+                                new OperationOutcomeIssue(
+                                        "informational", refusal.code(), refusal.describe(), Optional.empty()))))
+                        .mapEmpty());
+    }
+
+    private Optional<ConsentRefusal> refusal(SqlSession session, RequestedResourceWrite write) {
+        Instant now = bundle.sender().caller().requestTime();
+        return new EntryTable(session)
+                .current(
+                        write.card(),
+                        Optional.of(PermittingConsent.TYPE),
+                        write.entry().id())
+                .flatMap(stored -> new ResourceRepository(session)
+                        .latestEpoch()
+                        .map(epoch ->
+                                ConsentEffect.of(session, write.card(), stored.change(), write.resource(), epoch, now)))
+                .map(ConsentEffect::refusal)
+                .filter(refusal -> !refusal.isEmpty());
     }
 
     private Future<Void> addClaimNotices(List<Integer> indexes, ChangeId change) {

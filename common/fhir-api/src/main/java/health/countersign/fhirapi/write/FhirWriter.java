@@ -3,7 +3,6 @@ package health.countersign.fhirapi.write;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.plan.BundlePlanner;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
@@ -23,6 +22,7 @@ import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
+import health.countersign.member.submit.WriteGate;
 import health.countersign.platform.http.Problem;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.AutoResubmissionTable;
@@ -89,13 +89,12 @@ public final class FhirWriter {
      * Returns a function whose values differ for resources that need separate changes, because their readers differ.
      */
     Function<JsonNode, String> audienceKey() {
-        return ChangePartitioner.audienceKey(
-                supports(ProtocolFeature.RESTRICTIONS), new PayerAudience(self.epoch()).isEnforced());
+        return ChangePartitioner.audienceKey(new PayerAudience(self.epoch()).isEnforced());
     }
 
-    /** Returns whether the consortium has enabled a protocol feature. */
-    public boolean supports(ProtocolFeature feature) {
-        return self.epoch().allows(feature);
+    /** See {@link WriteGate#admit}. */
+    public Future<Void> admit() {
+        return submitter.gate().admit();
     }
 
     /** Returns the stored result of an earlier request with this idempotency key, if the key is still valid. */

@@ -52,8 +52,7 @@ public record ImportGapRecorder(PlannedBundle bundle, Map<Integer, ObjectNode> r
      */
     public Future<Void> record(StoreExecutor store, boolean recordsRefusals) {
         Caller caller = bundle.sender().caller();
-        boolean isImport =
-                recordsRefusals && bundle.request().kind() == Kind.BATCH && !caller.isPatient() && !caller.isGuardian();
+        boolean isImport = recordsRefusals && bundle.request().kind() == Kind.BATCH && caller.isStaff();
         return store.read(session -> new Update(findClosed(session), isImport ? findOpened(session) : Map.of()))
                 .compose(update -> update.closed().isEmpty() && update.opened().isEmpty()
                         ? Future.succeededFuture()

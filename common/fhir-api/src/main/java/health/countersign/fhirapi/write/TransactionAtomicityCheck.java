@@ -19,10 +19,8 @@ final class TransactionAtomicityCheck {
      * Checks whether a FHIR transaction Bundle can be committed atomically. Returns the error if it cannot.
      *
      * @param changes the changes into which the Bundle was split, each as a list of Bundle entry indexes
-     * @param groupsAllowed whether the consortium allows several changes to be committed as one atomic group
      */
-    static Optional<Problem> of(
-            List<List<Integer>> changes, Map<Integer, RequestedResourceWrite> writes, boolean groupsAllowed) {
+    static Optional<Problem> of(List<List<Integer>> changes, Map<Integer, RequestedResourceWrite> writes) {
         CardId card = writes.get(changes.get(0).get(0)).card();
         Optional<List<Integer>> other = changes.stream()
                 .filter(change -> !writes.get(change.get(0)).card().equals(card))
@@ -32,14 +30,6 @@ final class TransactionAtomicityCheck {
                     other.get(),
                     "A transaction is limited to one patient, but this Bundle contains resources for"
                             + " several. Send one transaction per patient, or send the Bundle as a batch.");
-        }
-        if (changes.size() > 1 && !groupsAllowed) {
-            return splitProblem(
-                    changes.get(1),
-                    "A transaction is limited to " + ChangePartitioner.MAX_ENTRIES
-                            + " resources, all in the same section of the record. Send the Bundle as a batch. To"
-                            + " enable larger transactions, the consortium's members must sign their first"
-                            + " amendment.");
         }
         return changes.size() <= HeaderExtensions.MAX_GROUP
                 ? Optional.empty()

@@ -1,7 +1,6 @@
 package health.countersign.fhirapi.write;
 
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;
 import health.countersign.fhirapi.write.BundleExecutor.Completion;
 import health.countersign.member.submit.MixedAudienceProblem;
@@ -27,10 +26,8 @@ record TransactionBundleWriter(
                 groups.stream().collect(Collectors.partitioningBy(bundle::writesDirectory));
         Optional<Problem> splitProblem = steps.values().stream()
                 .filter(step -> !step.isEmpty())
-                .flatMap(step ->
-                        TransactionAtomicityCheck.of(
-                                step, bundle.plan().writes(), writer.supports(ProtocolFeature.GROUPS))
-                                .stream())
+                .flatMap(
+                        step -> TransactionAtomicityCheck.of(step, bundle.plan().writes()).stream())
                 .findFirst();
         if (splitProblem.isPresent()) {
             return Future.failedFuture(splitProblem.get().exception());
@@ -75,7 +72,7 @@ record TransactionBundleWriter(
         if (split.size() == groups.size()) {
             return Future.failedFuture(refused.cause());
         }
-        return TransactionAtomicityCheck.of(split, bundle.plan().writes(), writer.supports(ProtocolFeature.GROUPS))
+        return TransactionAtomicityCheck.of(split, bundle.plan().writes())
                 .<Future<Completion>>map(problem -> Future.failedFuture(problem.exception()))
                 .orElseGet(() -> writeAtomically(split, next));
     }

@@ -21,7 +21,6 @@ import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.GatewayLocation;
 import health.countersign.platform.auth.LocalTokenIssuer;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SingleIssuerSettingsFactory;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.GatewayClient;
@@ -74,7 +73,6 @@ abstract class BulkExportFixture extends InMemoryConsortiumTestBase {
     final void createIssuer() throws IOException {
         issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, InstantSource.system());
         issuer.publish(directory.resolve("jwks.json"));
-        consortium.amend(members -> members);
     }
 
     @AfterEach
@@ -105,8 +103,7 @@ abstract class BulkExportFixture extends InMemoryConsortiumTestBase {
                 clock,
                 null,
                 new AttachmentFileService(vertx, store, Optional.empty(), clock),
-                new AccessAuditor(store, clock),
-                PrivacyMode.STRICT);
+                new AccessAuditor(store, clock));
         FhirApi api = new FhirApi(
                 member,
                 Settings.of(FhirSettings.class, Map.of("bulk-export", bulkExport)),

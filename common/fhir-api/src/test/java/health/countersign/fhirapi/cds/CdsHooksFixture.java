@@ -19,7 +19,6 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.CdsClientAuthenticator;
 import health.countersign.platform.auth.CdsClientFixture;
 import health.countersign.platform.auth.CdsHooksSettings;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.HttpServerFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.settings.Settings;
@@ -64,7 +63,6 @@ abstract class CdsHooksFixture extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     final void registerPatient() throws Exception {
-        consortium.amend(members -> members);
         card = consortium.openCard(B, InMemoryConsortium.entry("Patient", "p1", IDENTIFIED.replace('\'', '"')));
         ehr = new CdsClientFixture(directory);
         serve(B, "cards:read");
@@ -81,7 +79,7 @@ abstract class CdsHooksFixture extends InMemoryConsortiumTestBase {
         InstantSource clock = InstantSource.system();
         StoreExecutor store = new StoreExecutor(vertx, organization, node.database());
         SharedApiDependencies member = new SharedApiDependencies(
-                node.self(), store, null, null, clock, null, null, new AccessAuditor(store, clock), PrivacyMode.STRICT);
+                node.self(), store, null, null, clock, null, null, new AccessAuditor(store, clock));
         CdsHooksSettings settings = ehr.settings(Map.of("scopes", List.of(scopes)));
         CdsClientAuthenticator clients = CdsClientAuthenticator.open(
                         vertx,

@@ -2,6 +2,7 @@ package health.countersign.fhirapi.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
@@ -12,13 +13,17 @@ import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.member.InMemoryConsortium;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.link.ConsentCopyPlanner;
 import health.countersign.member.restriction.RestrictionFixtures;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.CallerRole;
+import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.RequestSpan;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.GuardianConsent;
 import health.countersign.rules.resource.GuardianRestrictionMark;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -54,7 +59,6 @@ class GuardianRestrictionTest extends LinkedCardsFixture {
 
     @BeforeEach
     void linkTwoCards() {
-        consortium.amend(members -> members);
         first = open(parties(A, B), ILSE);
         second = open(parties(A, B), ILSE);
         link(A, first, second);
@@ -141,6 +145,48 @@ class GuardianRestrictionTest extends LinkedCardsFixture {
     }
 
     @Test
+    void derivedConsentBelongsToWhoeverRecordedItsSource() {
+        assertThat(put(guardian, first, nested(exclusion()))).isEqualTo(WRITTEN);
+        copyConsents();
+        assertThat(put(guardianElsewhere, first, ended(nested(exclusion())))).isEqualTo(WRITTEN);
+        copyConsents();
+        assertThat(consentOn(second).path("status").asText()).isEqualTo("inactive");
+
+        put(patient, first, nested(exclusion()));
+        copyConsents();
+
+        assertThat(put(guardian, first, ended(nested(exclusion())))).startsWith("403");
+        assertThat(put(guardian, second, ended(consentOn(second)))).startsWith("403");
+    }
+
+    @Test
+    void copyOfADerivedConsentIsRestoredWhileItsSourceApplies() {
+        put(patient, first, nested(exclusion()));
+        copyConsents();
+        assertThat(put(patient, second, ended(consentOn(second)))).isEqualTo(WRITTEN);
+
+        copyConsents();
+
+        assertThat(consentOn(second).path("status").asText()).isEqualTo("active");
+    }
+
+    @Test
+    void guardianWhomThePatientRefusesReadsNoneOfHerCards() {
+        ObjectNode refusal = exclusion();
+        ((ObjectNode) refusal.at("/provision/actor/0/reference/identifier"))
+                .put("system", GuardianConsent.SYSTEM)
+                .put("value", "mother");
+        assertThat(put(guardian, first, refusal)).startsWith("403");
+        assertThat(readsPatient(guardianElsewhere, second)).isTrue();
+
+        assertThat(put(patient, first, refusal)).isEqualTo(WRITTEN);
+
+        assertThat(readsPatient(guardianElsewhere, first)).isFalse();
+        assertThat(readsPatient(guardianElsewhere, second)).isFalse();
+        assertThat(readsPatient(patient, second)).isTrue();
+    }
+
+    @Test
     void onlyLinkedPatientsAreTheSamePerson() {
         CardId stranger = open(parties(A, B), TOBIAS);
         link(A, first, stranger);
@@ -155,6 +201,20 @@ class GuardianRestrictionTest extends LinkedCardsFixture {
 
     private static ObjectNode exclusion() {
         return ((ObjectNode) RestrictionFixtures.exclusion("active", CLINIC).resource()).put("id", ID);
+    }
+
+    private static ObjectNode nested(ObjectNode consent) {
+        JsonNode denial = consent.get("provision");
+        consent.putObject("provision").putArray("provision").add(denial);
+        return consent;
+    }
+
+    private boolean readsPatient(User user, CardId card) {
+        return read(user.organization(), session -> {
+            ResourceRepository resources = new ResourceRepository(session);
+            return ResourceAccessPolicy.of(resources, sender(user).caller(), SmartScopeOperation.READ)
+                    .allows(resources.onCard(card, Optional.of("Patient"), "p1").orElseThrow());
+        });
     }
 
     private static ObjectNode ended(ObjectNode consent) {
@@ -225,7 +285,14 @@ class GuardianRestrictionTest extends LinkedCardsFixture {
         OrganizationId organization = new OrganizationId(user.organization());
         Optional<String> id = Optional.of(patientId(first));
         Caller caller = user.isGuardian()
-                ? new Caller(organization, SCOPES, "mother", Optional.empty(), id.map(Set::of), false, Instant.now())
+                ? new Caller(
+                        organization,
+                        SCOPES,
+                        "mother",
+                        Optional.empty(),
+                        id.map(Set::of),
+                        CallerRole.GUARDIAN,
+                        Instant.now())
                 : new Caller(organization, SCOPES, "ilse", id, Instant.now());
         return new Sender(
                 caller,

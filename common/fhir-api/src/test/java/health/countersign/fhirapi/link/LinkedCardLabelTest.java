@@ -34,7 +34,6 @@ class LinkedCardLabelTest extends LinkedCardsFixture {
 
     @BeforeEach
     void linkCards() {
-        consortium.amend(members -> members);
         first = open(ILSE);
         second = open(ILSE);
         link(A, first, second);

@@ -42,7 +42,6 @@ class LinkedSharingTest extends LinkedCardsFixture {
 
     @BeforeEach
     void linkTwoCards() {
-        consortium.amend(members -> members);
         first = open(parties(A, B), ILSE);
         second = open(parties(A, B, "insurer"), ILSE);
         link(A, first, second);

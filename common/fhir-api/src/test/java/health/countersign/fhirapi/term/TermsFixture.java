@@ -62,7 +62,6 @@ abstract class TermsFixture extends InMemoryConsortiumTestBase {
     final void createIssuer() throws IOException {
         issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, InstantSource.system());
         issuer.publish(directory.resolve("jwks.json"));
-        consortium.amend(members -> members);
     }
 
     @AfterEach

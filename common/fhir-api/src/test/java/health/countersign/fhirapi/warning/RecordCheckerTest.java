@@ -88,7 +88,6 @@ class RecordCheckerTest extends InMemoryConsortiumTestBase {
 
     @Test
     void withheldAllergyOnlyMakesTheRecordIncomplete() {
-        consortium.amend(members -> members);
         String label = "\"meta\":{\"security\":[{\"system\":\"%s\",\"code\":\"R\"}]},".formatted(SecurityLabels.SYSTEM);
 
         consortium.write(OTHER, InMemoryConsortium.change(card, allergy("active", label)));

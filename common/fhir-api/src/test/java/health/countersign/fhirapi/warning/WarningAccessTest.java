@@ -55,7 +55,6 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void openCardOfTwoHospitals() {
-        consortium.amend(members -> members);
         consortium.write(A, InMemoryConsortium.opening(card, Parties.of(ids(A, B)), InMemoryConsortium.patient()));
     }
 
@@ -159,9 +158,13 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
 
     @Test
     void unlabeledEntryOfARestrictedChangeCountsAsRestricted() {
-        consortium.useLegacyPrivacy(A);
         Content.Entry secret = RestrictionFixtures.labeled("R", InMemoryConsortium.observation("o", "final"));
-        consortium.write(A, InMemoryConsortium.change(card, secret, ALLERGY));
+        consortium.write(
+                A,
+                RestrictionFixtures.withStoredEntries(
+                        InMemoryConsortium.change(card, secret, RestrictionFixtures.labeled("R", ALLERGY)),
+                        secret,
+                        ALLERGY));
         write(A, ORDER);
 
         assertThat(checkDraft(A)).contains(ALLERGIC);

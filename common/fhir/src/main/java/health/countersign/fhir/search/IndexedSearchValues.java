@@ -28,9 +28,6 @@ import java.util.stream.Stream;
  * </ul>
  */
 public record IndexedSearchValues(String text) {
-    /** The maximum number of values per resource. Further values are not searchable. */
-    private static final int MAX_VALUES = 1_000;
-
     private static final int MAX_LENGTH = 300;
     static final char TAB = '\t';
     static final String ID = "_id";
@@ -50,7 +47,6 @@ public record IndexedSearchValues(String text) {
             parameter.find(
                     resource,
                     node -> values(parameter.kind(), node)
-                            .takeWhile(value -> lines.size() < MAX_VALUES)
                             .forEach(value -> lines.add("\n" + parameter.name() + "=" + value)));
         }
         return new IndexedSearchValues(String.join("", lines));

@@ -1,7 +1,6 @@
 package health.countersign.member.access;
 
 import health.countersign.domain.CardId;
-import health.countersign.domain.Epoch;
 import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.store.engine.SqlSession;
@@ -89,14 +88,13 @@ final class CardLockFilter {
         return lock.isAuthor() || financialRecord(card).cards().contains(card);
     }
 
-    /** Only an amended consortium has locks. Its latest document suffices to tell the members' roles. */
+    /** Only a consortium with protocol features has locks. Its latest document suffices to tell the members' roles. */
     private OwnClaimFinder.FinancialRecord financialRecord(CardId card) {
         if (!financialRecords.containsKey(card)) {
             ResourceRepository resources = new ResourceRepository(finder.session());
             Set<CardId> cards = new LinkedCardFinder(resources).of(card);
             OwnClaimFinder.FinancialRecord found = resources
-                    .latestAmendment()
-                    .map(amendment -> Epoch.first(amendment.document()).next(amendment))
+                    .latestEpoch()
                     .map(epoch -> new OwnClaimFinder(epoch, finder.self(), resources, cards)
                             .find(each -> lock(each).isPresent()))
                     .orElse(OwnClaimFinder.FinancialRecord.EMPTY);

@@ -1,11 +1,11 @@
 package health.countersign.member.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.Amendment;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Confidentiality;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.Section;
@@ -13,6 +13,7 @@ import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.rules.resource.GuardianConsent;
 import health.countersign.rules.resource.PermittingConsent;
+import health.countersign.rules.resource.RefusalInterpreter;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.engine.SqlSession;
@@ -31,13 +32,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Hides restricted entries from a guardian, unless a Consent of the patient lets that guardian read them. */
+/**
+ * Hides restricted entries from a guardian, unless a Consent of the patient lets that guardian read them. Hides all
+ * entries from a guardian whom a Consent refuses.
+ */
 final class GuardianFilter {
     private final SqlSession session;
     private final String guardian;
     private final Instant now;
     private final Map<CardId, Optional<Confidentiality>> allowedLevels = new HashMap<>();
     private final Map<ChangeId, Optional<Confidentiality>> claimLevels = new HashMap<>();
+    private final Map<CardId, Boolean> refusals = new HashMap<>();
 
     GuardianFilter(SqlSession session, String guardian, Instant now) {
         this.session = session;
@@ -53,16 +58,33 @@ final class GuardianFilter {
 
     /** Returns whether the guardian may read both this version and the current version of its entry. */
     boolean allows(AuthoredEntry entry) {
-        return Stream.of(level(entry.body()), currentLevel(entry), claimLevel(entry))
-                .flatMap(Optional::stream)
-                .allMatch(level -> allows(entry.card(), level));
+        return !isRefused(entry.card())
+                && Stream.of(level(entry.body()), currentLevel(entry), claimLevel(entry))
+                        .flatMap(Optional::stream)
+                        .allMatch(level -> allows(entry.card(), level));
     }
 
     boolean allows(CardId card, Confidentiality level) {
-        return allowedLevels
-                .computeIfAbsent(card, this::allowedLevel)
-                .filter(allowed -> allowed.includes(level))
-                .isPresent();
+        return !isRefused(card)
+                && allowedLevels
+                        .computeIfAbsent(card, this::allowedLevel)
+                        .filter(allowed -> allowed.includes(level))
+                        .isPresent();
+    }
+
+    /** A refusal applies as soon as it is proposed, and until its end is committed. */
+    private boolean isRefused(CardId card) {
+        EntryTable entries = new EntryTable(session);
+        return refusals.computeIfAbsent(
+                card,
+                key -> new LinkedCardFinder(session)
+                        .person(card).undisputed().stream()
+                                .flatMap(linked -> Stream.concat(
+                                        entries.current(linked, PermittingConsent.TYPE).stream(),
+                                        entries.proposed(linked, PermittingConsent.TYPE, true).stream()))
+                                .anyMatch(consent -> RefusalInterpreter.refusedGuardians(
+                                                AuthoredEntry.parse(consent.body()), now)
+                                        .contains(guardian)));
     }
 
     /** A confidential claim needs no label, so its level comes from the headers of its current and pending versions. */
@@ -123,20 +145,20 @@ final class GuardianFilter {
         if (new MissingContentTable(session).isAwaited(card, Section.CONSENT)) {
             return Stream.empty();
         }
-        Optional<Amendment> amendment = new ResourceRepository(session).latestAmendment();
+        Optional<Epoch> epoch = new ResourceRepository(session).latestEpoch();
         EntryTable entries = new EntryTable(session);
         Map<String, List<EntryVersion>> proposed =
                 entries.proposed(card, true).stream().collect(Collectors.groupingBy(EntryVersion::name));
         return entries.current(card, PermittingConsent.TYPE).stream()
-                .flatMap(consent -> grantedLevel(consent, amendment).stream()
+                .flatMap(consent -> grantedLevel(consent, epoch).stream()
                         .filter(level -> proposed.getOrDefault(consent.name(), List.of()).stream()
-                                .allMatch(next -> grantedLevel(next, amendment)
+                                .allMatch(next -> grantedLevel(next, epoch)
                                         .filter(later -> later.includes(level))
                                         .isPresent())));
     }
 
-    private Optional<Confidentiality> grantedLevel(EntryVersion consent, Optional<Amendment> amendment) {
-        return GuardianConsent.of(AuthoredEntry.parse(consent.body()), amendment)
+    private Optional<Confidentiality> grantedLevel(EntryVersion consent, Optional<Epoch> epoch) {
+        return epoch.flatMap(latest -> GuardianConsent.of(AuthoredEntry.parse(consent.body()), latest))
                 .filter(grant -> grant.guardians().contains(guardian) && grant.isInEffect(now))
                 .map(GuardianConsent::level);
     }

@@ -2,12 +2,12 @@ package health.countersign.member.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.Amendment;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.card.ConsentCopyOrigin;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.platform.http.Problems;
+import health.countersign.rules.resource.GuardianConsent;
 import health.countersign.rules.resource.GuardianRestrictionMark;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.RestrictingConsent;
@@ -66,6 +66,11 @@ public final class GuardianWriteGuard {
     public void require(CardId card, JsonNode resource) {
         String type = resource.path("resourceType").asText();
         if (type.equals(PermittingConsent.TYPE)) {
+            if (GuardianRestrictionMark.isDenial(resource)
+                    && resource.findValuesAsText("system").contains(GuardianConsent.SYSTEM)) {
+                throw access.forbiddenForGuardian(
+                        "Only the patient or the staff can deny a guardian access to the record.");
+            }
             List<StoredConsent> consents = consents(card);
             requireOwnConsent(card, resource.path("id").asText(), consents);
             requireNoRestrictedReader(resource, patientsRestrictions(consents));
@@ -73,31 +78,33 @@ public final class GuardianWriteGuard {
                 && changesIdentity(card, resource)
                 && !patientsRestrictions(consents(card)).isEmpty()) {
             // Unlinking two cards, or making their link contradictory, would end the copies of the restriction.
-            throw Problems.forbidden("While the patient restricts sharing, a guardian can change only the contact"
-                    + " details of the Patient. Ask the staff to make other corrections.");
+            throw access.forbiddenForGuardian(
+                    "While the patient restricts sharing, a guardian can change only the contact"
+                            + " details of the Patient. Ask the staff to make other corrections.");
         }
     }
 
     /** Checks the whole family of a Consent, because an edit of the original or of any copy spreads to the others. */
-    private static void requireOwnConsent(CardId card, String id, List<StoredConsent> consents) {
+    private void requireOwnConsent(CardId card, String id, List<StoredConsent> consents) {
         List<StoredConsent> origins = consents.stream()
                 .filter(consent -> consent.is(card, id) || consent.isOriginalOf(card, id))
                 .toList();
         if (patientsRestrictions(consents).stream()
                 .anyMatch(restriction -> origins.stream().anyMatch(restriction::isSynchronizedWith))) {
-            throw Problems.forbidden("A guardian cannot change or end this restriction, because it was not recorded by"
-                    + " a guardian. Only the patient or the staff can do that.");
+            throw access.forbiddenForGuardian(
+                    "A guardian cannot change or end this restriction, because it was not recorded by"
+                            + " a guardian. Only the patient or the staff can do that.");
         }
     }
 
     /** Covers the linked cards too, because a restriction may not have been copied to the card of the permit. */
     private void requireNoRestrictedReader(JsonNode consent, List<StoredConsent> restrictions) {
-        Optional<Amendment> amendment = resources.latestAmendment();
-        List<OrganizationId> readers = PermittingConsent.of(consent, amendment)
+        Optional<Epoch> epoch = resources.latestEpoch();
+        List<OrganizationId> readers = epoch.flatMap(latest -> PermittingConsent.of(consent, latest))
                 .map(PermittingConsent::readers)
                 .orElse(List.of());
         if (restrictions.stream()
-                .flatMap(stored -> RestrictingConsent.of(stored.tree(), amendment).stream())
+                .flatMap(stored -> epoch.flatMap(latest -> RestrictingConsent.of(stored.tree(), latest)).stream())
                 .anyMatch(terms -> readers.stream().anyMatch(reader -> terms.appliesTo(reader, access.now())))) {
             throw new ProblemException(
                     409,

@@ -1,10 +1,10 @@
 package health.countersign.member.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.Amendment;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.fhir.claim.AdjustmentReferenceRedactor;
 import health.countersign.fhir.search.IndexedSearchValues;
@@ -13,6 +13,7 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScope;
 import health.countersign.platform.auth.SmartScopeOperation;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.HomeAddressDetector;
@@ -61,9 +62,10 @@ public final class ResourceAccessPolicy {
         this.scopes = new ScopeMatcher(caller.resourceScopes(permission), this::isInPatientScope);
         this.locks = new CardLockFilter(
                 new LockedCardFinder(resources.session(), caller.organization(), now),
-                caller.isPatient() || caller.isGuardian() ? ownCards : Set.of());
-        this.guardian =
-                caller.guardianOf().map(patients -> new GuardianFilter(resources.session(), caller.subject(), now));
+                caller.isPatientOrGuardian() ? ownCards : Set.of());
+        this.guardian = caller.hasGuardianLimits()
+                ? Optional.of(new GuardianFilter(resources.session(), caller.subject(), now))
+                : Optional.empty();
     }
 
     /** Returns the policy for one request. The caller must belong to the organization that owns the store. */
@@ -122,9 +124,21 @@ public final class ResourceAccessPolicy {
         if (guardian.isPresent()
                 && (GuardianFilter.isLabeledConsent(resource)
                         || replaced.filter(this::isReservedForPatient).isPresent())) {
-            throw Problems.forbidden("A guardian cannot write a Consent with a securityLabel, or change a resource that"
-                    + " the patient has not shared with that guardian.");
+            throw forbiddenForGuardian(
+                    "A guardian cannot write a Consent with a securityLabel, or change a resource that"
+                            + " the patient has not shared with that guardian.");
         }
+    }
+
+    /** Returns a 403 problem for a guardian's limit, which also explains why the limit applies to other callers. */
+    ProblemException forbiddenForGuardian(String detail) {
+        return Problems.forbidden(
+                caller.isGuardian()
+                        ? detail
+                        : detail
+                                + " The access token has a guardian's limits, because it has no claim"
+                                + " 'fhirUser' that names a Patient or a Practitioner."
+                                + " Add that claim at the identity provider.");
     }
 
     private boolean isReservedForPatient(CurrentResourceVersion stored) {
@@ -178,8 +192,7 @@ public final class ResourceAccessPolicy {
      * in redacted form, and never as a signed version.
      */
     public boolean redactsAdjustments(String type) {
-        return (caller.isPatient() || caller.isGuardian())
-                && (type.equals(CLAIM_RESPONSE) || type.equals(SmartScope.ANY));
+        return !caller.isStaff() && (type.equals(CLAIM_RESPONSE) || type.equals(SmartScope.ANY));
     }
 
     private boolean namesOtherPatient(CardId card) {
@@ -218,9 +231,7 @@ public final class ResourceAccessPolicy {
     private boolean hidesHomes(String type, CardId card) {
         return type.equals(LOCATION)
                 && card.isDirectory()
-                && (caller.isPatient()
-                        || caller.isGuardian()
-                        || !card.equals(CardId.directoryOf(caller.organization())));
+                && (!caller.isStaff() || !card.equals(CardId.directoryOf(caller.organization())));
     }
 
     /**
@@ -238,7 +249,7 @@ public final class ResourceAccessPolicy {
 
     /** Returns the number of allowed resources of a type, or empty if each resource would have to be checked. */
     public OptionalLong count(String type) {
-        if (caller.access(permission, type) != FhirPermissionExtent.ALL) {
+        if (!scopes.coversAllOnEveryCard(type)) {
             return OptionalLong.empty();
         }
         List<CardId> directories = type.equals(LOCATION) ? new DirectoryRepository(resources).cards() : List.of();
@@ -304,7 +315,7 @@ public final class ResourceAccessPolicy {
     /** Returns whether the caller may be told that restricted entries are withheld from this organization. */
     public boolean announcesWithheldEntries() {
         return guardian.isEmpty()
-                && resources.latestAmendment().filter(Amendment::hidesWithheld).isEmpty();
+                && resources.latestEpoch().map(Epoch::announcesWithheldEntries).orElse(true);
     }
 
     /** Returns whether a change is restricted, and the caller must not be told that it exists. */

@@ -6,6 +6,7 @@ import health.countersign.fhir.search.IndexedSearchValues;
 import health.countersign.fhir.search.SearchException;
 import health.countersign.fhir.search.SearchParamType;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.platform.auth.FhirPermissionExtent;
 import health.countersign.platform.auth.SmartScope;
 import java.util.Comparator;
@@ -19,6 +20,10 @@ import java.util.stream.Stream;
 
 /** Evaluates the SMART scopes that grant one permission, including their search parameters (SMART App Launch 2.2). */
 final class ScopeMatcher {
+    private static final String MEDIA = "Media";
+    private static final Criterion NOT_A_MESSAGE =
+            Criterion.of(MEDIA, "type:not", OriginalLinks.KINDS + "|").orElseThrow();
+
     private final List<SmartScope> scopes;
     private final BiPredicate<String, CardId> isInPatientScope;
     private final Map<String, List<Grant>> grantsByType = new HashMap<>();
@@ -46,6 +51,12 @@ final class ScopeMatcher {
 
     boolean coversSome(String type, CardId card) {
         return grants(type, card).findAny().isPresent();
+    }
+
+    boolean coversAllOnEveryCard(String type) {
+        return grants(type).stream()
+                .anyMatch(grant -> grant.level() == FhirPermissionExtent.ALL
+                        && grant.criteria().isEmpty());
     }
 
     boolean coversAll(String type, CardId card) {
@@ -87,8 +98,20 @@ final class ScopeMatcher {
                 .flatMap(parameter -> criterion(type, parameter).stream())
                 .toList();
         return criteria.size() == parameters.size()
-                ? Optional.of(new Grant(scope.access(), criteria))
+                ? Optional.of(new Grant(scope.access(), withoutMessages(scope, criteria)))
                 : Optional.empty();
+    }
+
+    /**
+     * Limits a scope for Media to recordings, unless it selects a type. Original messages only borrow that resource
+     * type, and contain results and diagnoses.
+     */
+    private static List<Criterion> withoutMessages(SmartScope scope, List<Criterion> criteria) {
+        boolean selectsType =
+                criteria.stream().anyMatch(criterion -> criterion.parameter().equals(NOT_A_MESSAGE.parameter()));
+        return scope.type().equals(MEDIA) && !selectsType
+                ? Stream.concat(criteria.stream(), Stream.of(NOT_A_MESSAGE)).toList()
+                : criteria;
     }
 
     /** Parses a parameter that depends only on a resource's content. Ids and references differ between servers. */

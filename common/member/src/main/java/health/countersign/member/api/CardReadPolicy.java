@@ -79,16 +79,17 @@ public record CardReadPolicy(Caller caller) {
                         .toList();
     }
 
-    public boolean isPatient() {
+    /** Returns whether the caller reads through {@code patient/} scopes, as a clinician's app can too. */
+    public boolean isPatientScoped() {
         return !caller.hasScope(ApiScopes.READ);
     }
 
     /**
-     * Returns whether the token reaches the cards of all patients. A token that names a patient stays limited to that
+     * Returns whether the token reaches the cards of all patients. A token for one patient stays limited to that
      * patient, even if it also has scopes such as {@code user/Practitioner.rs}.
      */
     public boolean readsAllCards() {
-        return caller.hasScope(ApiScopes.READ) || (caller.patients().isEmpty() && !caller.isGuardian());
+        return caller.hasScope(ApiScopes.READ) || !caller.isForPatients();
     }
 
     private SmartScopeOperation permission() {

@@ -114,8 +114,7 @@ public final class RequestParameterParser {
 
     /**
      * Returns the query parameter {@code encounter}, which names the Encounter that the caller is billing. Callers send
-     * it when they request proof that a clinical entry was committed. It is optional because callers that run an
-     * earlier release do not send it.
+     * it when they request proof that a clinical entry was committed.
      */
     public static Optional<FhirReference> visit(RoutingContext context) {
         Predicate<FhirReference> visit = CitationQuery::isVisit;

@@ -6,7 +6,6 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.report.ProposalStatusRenderer;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.platform.auth.PrivacyMode;
 import java.time.InstantSource;
 
 /** The dependencies that the REST API and the FHIR API of an organization share. */
@@ -18,5 +17,4 @@ public record SharedApiDependencies(
         InstantSource clock,
         ProposalStatusRenderer reports,
         AttachmentFileService files,
-        AccessAuditor auditor,
-        PrivacyMode privacy) {}
+        AccessAuditor auditor) {}

@@ -4,7 +4,6 @@ import health.countersign.domain.Backoff;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.Reviewer;
@@ -132,10 +131,8 @@ public final class AttachmentDownloader {
     }
 
     private void fetchAllDue() {
-        if (self.epoch().allows(ProtocolFeature.ATTACHMENTS)) {
-            fetchDue();
-            escrow.fetchDue();
-        }
+        fetchDue();
+        escrow.fetchDue();
     }
 
     private void fetchDue() {

@@ -40,7 +40,7 @@ public final class AuditEntryReadPolicy {
         this.session = session;
         this.forPatient = forPatient;
         this.isLimited =
-                caller.isGuardian() || !(caller.hasScope(ApiScopes.AUDIT) || readsAllTypes(caller, forPatient));
+                caller.hasGuardianLimits() || !(caller.hasScope(ApiScopes.AUDIT) || readsAllTypes(caller, forPatient));
     }
 
     /** Returns whether the scopes cover every resource on the cards whose audit log the caller reads. */

@@ -27,15 +27,12 @@ import java.util.stream.Stream;
  * @param earlier the number of accesses that are older than those on this page
  */
 public record RedactedAccessLogPage(List<RedactedAccessRecord> reads, long earlier) {
-    /** The field by which a response shows that its service tells log requests from reads. */
-    public static final String MARKS_LOG_REQUESTS = "marksLogRequests";
     /**
      * Selects a page of an organization's access audit log. Paging goes backward from the newest entry.
      *
      * @param earlier empty for the newest page. For the next older page, pass the {@code earlier} value from the
      *     previous response. That value is the number of older entries that remain.
-     * @param withWrites whether to include submitted changes and log requests. Released clients do not ask for them,
-     *     and would show them as reads.
+     * @param withWrites whether to include submitted changes and log requests
      */
     public record Page(Optional<Long> earlier, int limit, boolean withWrites) {
         public Page(Optional<Long> earlier, int limit) {
@@ -98,30 +95,6 @@ public record RedactedAccessLogPage(List<RedactedAccessRecord> reads, long earli
                             .findFirst());
         }
         throw new IllegalArgumentException("expected each element of 'reads' to have 'at' and 'organization'");
-    }
-
-    /**
-     * Corrects the page of a service that runs release 0.4.0 or earlier. Such a service reports each request for its
-     * log as a read by the asking organization, with the purpose {@code PATRQT}.
-     */
-    RedactedAccessLogPage withLogRequestsMarked(OrganizationId service, boolean withWrites) {
-        List<RedactedAccessRecord> corrected = new ArrayList<>();
-        for (RedactedAccessRecord read : reads) {
-            boolean isLogRequest = !read.organization().equals(service)
-                    && read.purpose().equals(Optional.of(AuditAction.PATIENT_REQUEST))
-                    && read.action().orElse(AuditAction.READ) == AuditAction.READ;
-            if (!isLogRequest) {
-                corrected.add(read);
-            } else if (withWrites) {
-                corrected.add(new RedactedAccessRecord(
-                        read.at(),
-                        read.organization(),
-                        read.purpose(),
-                        Optional.of(AuditAction.LOG_REQUEST),
-                        read.actor()));
-            }
-        }
-        return new RedactedAccessLogPage(corrected, earlier);
     }
 
     /** Returns the JSON representation for API callers. */

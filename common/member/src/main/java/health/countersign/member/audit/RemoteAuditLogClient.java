@@ -35,8 +35,8 @@ public final class RemoteAuditLogClient {
     }
 
     /**
-     * Fetches a page of a card's audit log from another organization's service. Fails if that service is unavailable,
-     * is too old to support the request, or denies it. The failure message gives the reason.
+     * Fetches a page of a card's audit log from another organization's service. Fails if that service is unavailable or
+     * denies the request. The failure message gives the reason.
      */
     public Future<RedactedAccessLogPage> fetch(OrganizationId service, CardId card, RedactedAccessLogPage.Page page) {
 
@@ -44,21 +44,18 @@ public final class RemoteAuditLogClient {
         return client.filter(outboundClient -> outboundClient.hasEndpoint(service))
                 .map(outboundClient -> outboundClient
                         .get(service, path, Map.of("x-purpose-of-use", AuditAction.PATIENT_REQUEST))
-                        .compose(reply -> read(reply, service, page.withWrites())))
+                        .compose(RemoteAuditLogClient::read))
                 .orElseGet(() ->
                         Future.failedFuture("the organization's service is not listed in 'auth.outbound.services'"));
     }
 
-    private static Future<RedactedAccessLogPage> read(Reply reply, OrganizationId service, boolean withWrites) {
+    private static Future<RedactedAccessLogPage> read(Reply reply) {
         if (reply.status() != 200) {
             return Future.failedFuture("the organization's service returned HTTP status " + reply.status());
         }
         try {
-            Object tree = StrictJson.read(reply.body().getBytes(), LIMITS);
-            RedactedAccessLogPage page = RedactedAccessLogPage.of(tree);
-            boolean isMarked =
-                    tree instanceof Map<?, ?> fields && fields.containsKey(RedactedAccessLogPage.MARKS_LOG_REQUESTS);
-            return Future.succeededFuture(isMarked ? page : page.withLogRequestsMarked(service, withWrites));
+            return Future.succeededFuture(
+                    RedactedAccessLogPage.of(StrictJson.read(reply.body().getBytes(), LIMITS)));
         } catch (MalformedJsonException | IllegalArgumentException e) {
             return Future.failedFuture(
                     "the organization's service returned a malformed audit log page: " + e.getMessage());

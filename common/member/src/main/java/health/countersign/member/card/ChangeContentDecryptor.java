@@ -71,8 +71,8 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
     }
 
     /**
-     * Returns whether the protocol features of a change's epoch allow the form of its plaintext. A release without
-     * those features cannot parse the form, and all readers must agree on which changes are readable.
+     * Returns whether the protocol features of a change's epoch allow the form of its plaintext. All readers must agree
+     * on which changes are readable.
      */
     private static boolean isAllowed(byte[] plain, Epoch epoch) {
         return !CompressedContentCodec.isCompressed(plain)

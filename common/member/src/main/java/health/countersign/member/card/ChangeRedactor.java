@@ -5,7 +5,6 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.card.LateReaderPolicy.WithheldEntries;
 import health.countersign.member.identity.LocalMember;
@@ -63,7 +62,7 @@ public record ChangeRedactor(LocalMember self, SqlSession session, Instant now) 
         ProposalTable proposals = new ProposalTable(session);
         proposals.reopen(change.id(), SectionKeyContentCipher.encrypt(key, header, redacted.bytes()));
         proposals.setContentState(change.id(), redacted.entries().isEmpty() ? ContentState.CLOSED : ContentState.OPEN);
-        new EntryTable(session).replace(change, redacted, self.epoch().allows(ProtocolFeature.COMPRESSION));
+        new EntryTable(session).replace(change, redacted);
         new MissingContentTable(session).remove(change.id());
         return true;
     }

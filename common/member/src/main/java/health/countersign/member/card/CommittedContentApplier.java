@@ -18,6 +18,7 @@ import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.SearchIndexEntry;
 import health.countersign.store.entry.StaleReceivableTable;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.RestrictionCheckQueue;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalTable;
@@ -77,6 +78,8 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
             new MissingContentTable(session).add(proposal.id(), header.card(), header.section());
         } else if (!entries.isEmpty() && header.section() == Section.CONSENT) {
             new WithheldChangeApplier(self, session, now).onConsentsChanged(header.card());
+            // Content that arrives after its header can hold a refusal that the header does not publish.
+            new RestrictionCheckQueue(session).schedule(header.card(), now);
         }
         // On a locked card, the author of a visit keeps the claims that bill it.
         if (header.section() != Section.MEDICAL

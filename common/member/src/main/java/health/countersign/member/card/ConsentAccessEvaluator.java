@@ -248,7 +248,7 @@ public record ConsentAccessEvaluator(LocalMember self, SqlSession session, CardI
     private Set<OrganizationId> grantedBy(List<JsonNode> resources, Predicate<PermittingConsent> inEffect) {
         return resources.stream()
                 .filter(resource -> resource.path("resourceType").asText().equals(PermittingConsent.TYPE))
-                .flatMap(consent -> PermittingConsent.of(consent, self.epoch().amendment()).stream())
+                .flatMap(consent -> PermittingConsent.of(consent, self.epoch()).stream())
                 .filter(inEffect)
                 .flatMap(grant -> grant.readers().stream())
                 .collect(Collectors.toCollection(TreeSet::new));

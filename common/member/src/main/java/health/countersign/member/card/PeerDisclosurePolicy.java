@@ -3,7 +3,6 @@ package health.countersign.member.card;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
@@ -98,10 +97,8 @@ public record PeerDisclosurePolicy(LocalMember self, SqlSession session, Instant
         return !isLocked(header) && !isConfidential(header, version);
     }
 
-    /** Labels have no effect until the consortium enables restrictions, so that existing claims keep working. */
     private boolean isLabeled(EntryVersion version) {
-        return self.epoch().allows(ProtocolFeature.RESTRICTIONS)
-                && version.section() == Section.MEDICAL
+        return version.section() == Section.MEDICAL
                 && SecurityLabels.of(FhirJsonCodec.read(version.body())).isPresent();
     }
 }

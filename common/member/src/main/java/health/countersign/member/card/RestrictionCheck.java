@@ -73,7 +73,7 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
     /** Returns the restrictions that the given resources state, as a header must publish them. */
     public static List<SharingRestriction> statedIn(List<JsonNode> resources, SectionKeySet keys, Epoch epoch) {
         return resources.stream()
-                .flatMap(resource -> RestrictingConsent.of(resource, epoch.amendment()).stream()
+                .flatMap(resource -> RestrictingConsent.of(resource, epoch).stream()
                         .map(consent -> consent.at(keys.touch(PermittingConsent.TYPE + "/"
                                 + resource.path("id").asText()))))
                 .sorted(Comparator.comparing(SharingRestriction::touch))
@@ -163,7 +163,7 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
      * Consent itself, because the other members cannot check that the patient asked for it.
      */
     public static boolean namesAsRestrictedReader(JsonNode consent, OrganizationId organization, Epoch epoch) {
-        return PermittingConsent.of(consent, epoch.amendment())
+        return PermittingConsent.of(consent, epoch)
                 .filter(grant -> grant.level().isPresent() && grant.readers().contains(organization))
                 .isPresent();
     }
@@ -171,7 +171,7 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
     private boolean permitsRestrictedReader(Header header, List<JsonNode> resources, Instant now) {
         CardRestrictions current = restrictions.apply(header.card());
         return resources.stream()
-                .flatMap(resource -> PermittingConsent.of(resource, epoch.amendment()).stream())
+                .flatMap(resource -> PermittingConsent.of(resource, epoch).stream())
                 .filter(grant -> grant.isInEffect(now))
                 .flatMap(grant -> grant.readers().stream())
                 .anyMatch(reader -> current.applyTo(reader)

@@ -3,10 +3,8 @@ package health.countersign.member.check;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Organization;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.submit.ProposalEligibilityCheck;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.audit.AuditAction;
@@ -79,8 +77,6 @@ public record CheckIssuer(CheckDependencies context) {
         }
         LocalMember self = context.self();
         Epoch epoch = self.epochContext(session, self.lane(card)).epoch();
-        ProposalEligibilityCheck.require(epoch, ProtocolFeature.CHECKS);
-        ProposalEligibilityCheck.require(epoch, ProtocolFeature.ATTACHMENTS);
         if (epoch.document()
                 .organization(self.id())
                 .filter(Organization::isInsurer)

@@ -1,6 +1,5 @@
 package health.countersign.member.check;
 
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.store.check.CheckTaskQueue;
@@ -25,9 +24,7 @@ public record CheckTaskRunner(CheckDependencies context) {
         periodicTasks.every(
                 Duration.ofMillis(500),
                 "process checks",
-                () -> context.self().epoch().allows(ProtocolFeature.CHECKS) && caughtUp.getAsBoolean()
-                        ? runDue()
-                        : Future.succeededFuture());
+                () -> caughtUp.getAsBoolean() ? runDue() : Future.succeededFuture());
     }
 
     private Future<Void> runDue() {

@@ -15,7 +15,6 @@ import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.claim.BillingOfficeResolver;
-import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.member.claim.RestrictedCareFinder;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
@@ -85,7 +84,7 @@ public record BillableVisitFinder(LocalMember self, SqlSession session, Instant 
         if (!self.epoch().allowsConfidentialClaims()
                 && matches.stream().anyMatch(visit -> header(visit).audience().isPresent())) {
             return VisitSearchResult.withheld(
-                    ConfidentialCare.featureMissing().problem().detail());
+                    CitationProofIssuer.confidentialClaimsMissing().problem().detail());
         }
         if (matches.isEmpty() && isUnnamedOffice(card, requester)) {
             return VisitSearchResult.withheld("The visit may be restricted. To bill a restricted visit, " + requester

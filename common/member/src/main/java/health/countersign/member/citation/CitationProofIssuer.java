@@ -13,10 +13,11 @@ import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.claim.BillingOfficeResolver;
-import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.member.claim.RestrictedCareFinder;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.submit.WriteGate;
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.CitationProver;
@@ -90,9 +91,19 @@ public final class CitationProofIssuer {
                 && RestrictedCareFinder.mayBill(
                         new BillingOfficeResolver(self, session, disclosure.now()), requester, header);
         if (entitled && !self.epoch().allowsConfidentialClaims()) {
-            throw ConfidentialCare.featureMissing();
+            throw confidentialClaimsMissing();
         }
         return entitled;
+    }
+
+    /** Refuses restricted care to a member of release 0.5.0, which would state it in an ordinary claim. */
+    static ProblemException confidentialClaimsMissing() {
+        return new ProblemException(
+                422,
+                WriteGate.AMENDMENT_MISSING,
+                "Restricted care cannot be billed yet",
+                "The billed care is restricted, and the consortium lacks the protocol feature 'confidential-claims'."
+                        + " A member must run 'countersign consortium amend'.");
     }
 
     /** Returns the committed version of the entry that a reference points to. */

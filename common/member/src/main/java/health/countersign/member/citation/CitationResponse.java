@@ -3,8 +3,8 @@ package health.countersign.member.citation;
 import health.countersign.domain.Citation;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
-import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.member.submit.Submission;
+import health.countersign.member.submit.WriteGate;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +25,6 @@ record CitationResponse(OrganizationId by, Status status, Optional<Citation> cit
         OUTSIDE_VISIT,
         /** The entry does not exist, or must not be disclosed. */
         REFUSED,
-        /** The entry is restricted, and the consortium has not enabled confidential claims. */
-        RESTRICTED,
         /** The organization cannot give a valid response now. */
         UNAVAILABLE,
         /** The organization did not respond in time. If it is overloaded, a longer timeout may help. */
@@ -85,7 +83,8 @@ record CitationResponse(OrganizationId by, Status status, Optional<Citation> cit
         Status status =
                 switch (String.valueOf(problem.get("code"))) {
                     case BilledVisitCheck.OUTSIDE_VISIT -> Status.OUTSIDE_VISIT;
-                    case ConfidentialCare.FEATURE_MISSING -> Status.RESTRICTED;
+                    // The organization has not applied the amendment yet.
+                    case WriteGate.AMENDMENT_MISSING -> Status.UNAVAILABLE;
                     default -> Status.REFUSED;
                 };
         boolean unavailable =

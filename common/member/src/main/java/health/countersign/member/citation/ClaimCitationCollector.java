@@ -163,9 +163,7 @@ public final class ClaimCitationCollector {
                         .current(card, each.reference().type(), each.reference().id())
                         .stream()
                         .filter(entry -> entry.section() == Section.MEDICAL)
-                        .filter(entry -> issuer.mayDisclose(entry)
-                                || ((self.epoch().allowsConfidentialClaims() || !each.isOptional())
-                                        && issuer.mayCiteRestricted(entry, self.id()))))
+                        .filter(entry -> issuer.mayDisclose(entry) || issuer.mayCiteRestricted(entry, self.id())))
                 .map(entry -> issuer.cite(card, self.id(), entry.change(), entry.position(), FIELDS))
                 .toList();
     }

@@ -6,7 +6,6 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.claim.BillingOfficeResolver;
@@ -83,9 +82,6 @@ final class ClaimConfidentialityAssessor {
      * @param committed see {@link ClaimCheck#committed}
      */
     Future<Submission> assess(Submission submission, Set<OrganizationId> announced, boolean committed) {
-        if (!self.epoch().allows(ProtocolFeature.RESTRICTIONS)) {
-            return Future.succeededFuture(submission);
-        }
         CardId card = submission.card();
         return store.compute(() ->
                         submission.resources().stream().map(ClaimedFacts::in).toList())

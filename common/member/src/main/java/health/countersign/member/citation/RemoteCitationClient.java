@@ -6,7 +6,6 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.fhir.value.FhirReference;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
@@ -21,16 +20,12 @@ import health.countersign.rules.resource.RequiredCitationFinder;
 import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,8 +42,6 @@ final class RemoteCitationClient {
 
     private static final int MAX_CONCURRENCY = 4;
     private static final String FIELDS = "fields=" + String.join(",", RequiredCitationFinder.FIELDS);
-    /** The statuses with which a release before 0.5.0, or a proxy that was set up for one, rejects a batch. */
-    private static final Set<Integer> BATCH_UNSUPPORTED = Set.of(403, 404, 405);
 
     private final CrossOrganizationHttpClient client;
     private final OrganizationId owner;
@@ -110,8 +103,8 @@ final class RemoteCitationClient {
     }
 
     /**
-     * Requests the billable visits. The future fails with the cause if the organization is unavailable, has not been
-     * upgraded, or refuses the request.
+     * Requests the billable visits. The future fails with the cause if the organization is unavailable or refuses the
+     * request.
      */
     Future<VisitSearchResult> visits(BillableVisitQuery query, Options options) {
         String path = "/v1/cards/%s/visits?%s".formatted(options.card().value(), query.toQueryString());
@@ -126,8 +119,8 @@ final class RemoteCitationClient {
     }
 
     /**
-     * Asks whether claims state restricted facts. Returns empty if the organization refuses to answer, or runs a
-     * release that cannot. The future fails if the organization is unavailable.
+     * Asks whether claims state restricted facts. Returns empty if the organization refuses to answer. The future fails
+     * if the organization is unavailable.
      */
     Future<Optional<List<Optional<ConfidentialCare>>>> check(ClaimCheck check, Options options) {
         String path = "/v1/cards/%s/claim-checks".formatted(options.card().value());
@@ -177,30 +170,8 @@ final class RemoteCitationClient {
                 .formatted(options.card().value(), FIELDS);
         return client.withTimeout(options.timeout())
                 .post(owner, path, headers(options), body)
-                .compose(reply -> BATCH_UNSUPPORTED.contains(reply.status())
-                        ? citeSingly(next.iterator(), options, responses)
-                        : Future.succeededFuture(add(responses, read(reply, tree -> readBatch(next, tree, options)))))
+                .map(reply -> add(responses, read(reply, tree -> readBatch(next, tree, options))))
                 .map(available -> available && responses.size() < queries.size());
-    }
-
-    /** Sends one request for each query, and returns whether the service is still available. */
-    private Future<Boolean> citeSingly(
-            Iterator<CitationQuery> queries, Options options, List<CitationResponse> responses) {
-        CitationQuery query = queries.next();
-        String path = "/v1/cards/%s/citation?reference=%s&%s%s"
-                .formatted(
-                        options.card().value(),
-                        encode(query.reference()),
-                        FIELDS,
-                        query.visit()
-                                .map(visit -> "&encounter=" + encode(visit))
-                                .orElse(""));
-        return client.withTimeout(options.timeout())
-                .get(owner, path, headers(options))
-                .map(reply -> add(responses, read(reply, tree -> List.of(CitationResponse.cited(owner, query, tree)))))
-                .compose(available -> available && queries.hasNext()
-                        ? citeSingly(queries, options, responses)
-                        : Future.succeededFuture(available));
     }
 
     /** Adds responses up to the first transient failure, and returns whether there was none. */
@@ -212,10 +183,6 @@ final class RemoteCitationClient {
             }
         }
         return true;
-    }
-
-    private static String encode(FhirReference reference) {
-        return URLEncoder.encode(reference.text(), StandardCharsets.UTF_8);
     }
 
     /**

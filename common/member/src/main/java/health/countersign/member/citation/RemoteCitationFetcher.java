@@ -5,7 +5,6 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.citation.RemoteCitationClient.Options;
-import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problem;
 import io.vertx.core.Future;
@@ -151,10 +150,7 @@ final class RemoteCitationFetcher {
                 || (care.isOptional() && isFinal)) {
             return citation;
         }
-        throw response.filter(received -> received.status() == CitationResponse.Status.RESTRICTED)
-                        .isPresent()
-                ? ConfidentialCare.featureMissing()
-                : problem(care, response).exception();
+        throw problem(care, response).exception();
     }
 
     private static Problem problem(CareReference care, Optional<CitationResponse> response) {

@@ -64,9 +64,6 @@ final class BlockedPaymentDetector {
     }
 
     private boolean canBeSettled(CurrentResourceVersion claim, Parties parties) {
-        if (!epoch.allowsSettlementsWhilePaused()) {
-            return false;
-        }
         SettlementPolicy policy = settlements.computeIfAbsent(
                 claim.card(), card -> new SettlementPolicy(self, epoch, access.session(), card));
         return epoch.members(parties).stream().anyMatch(party -> policy.canSettle(party, claim, parties));

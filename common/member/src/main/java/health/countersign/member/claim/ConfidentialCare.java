@@ -3,8 +3,6 @@ package health.countersign.member.claim;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.ProtocolFeature;
-import health.countersign.platform.http.ProblemException;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -16,8 +14,6 @@ import java.util.Set;
  * @param certain whether the entry is known to state a restricted fact. Otherwise that merely cannot be ruled out.
  */
 public record ConfidentialCare(Confidentiality level, Set<OrganizationId> readers, boolean certain) {
-    /** The error code of {@link #featureMissing}. */
-    public static final String FEATURE_MISSING = "amendment-missing";
 
     public ConfidentialCare {
         readers = Set.copyOf(readers);
@@ -26,18 +22,6 @@ public record ConfidentialCare(Confidentiality level, Set<OrganizationId> reader
     /** Returns whether a billing or insurance entry can be confidential. All insurers need to read a Coverage. */
     public static boolean canCover(JsonNode resource) {
         return !resource.path("resourceType").asText().equals("Coverage");
-    }
-
-    /** Returns the 422 error for restricted care in a consortium that has not enabled confidential claims. */
-    public static ProblemException featureMissing() {
-        return new ProblemException(
-                422,
-                FEATURE_MISSING,
-                "Restricted care cannot be billed yet",
-                ("The billed care or a stated diagnosis is restricted, and every provider could read an ordinary"
-                                + " claim. To bill it confidentially, the consortium's members must enable the"
-                                + " protocol feature '%s' with an amendment.")
-                        .formatted(ProtocolFeature.CONFIDENTIAL_CLAIMS.wire()));
     }
 
     /** Returns the finding with the higher level, and with the readers of both. */

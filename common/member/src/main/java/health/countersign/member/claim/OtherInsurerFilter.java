@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * Removes the claims, responses and payments of other insurers from the reports of an insurer. The insurer can read
- * such entries if they were written in legacy privacy mode, or before a second insurer joined the consortium.
+ * such entries if they were written by release 0.5.0 or earlier, or before a second insurer joined the consortium.
  */
 record OtherInsurerFilter(LocalMember self, SqlSession session, BillingEntryLoader loader) {
     /** Returns the given resources of one patient, without those that concern only other insurers. */

@@ -69,20 +69,18 @@ record ReceivableIndex(LocalMember self, SqlSession session) {
                 .toList();
     }
 
-    /** Returns whether an upgrade, an amendment or a replica of an earlier release has outdated unmarked cards. */
+    /** Returns whether an upgrade or an amendment has outdated unmarked cards. */
     boolean hasUnmarkedChanges() {
-        return !isBuiltOn(basis()) || new StaleReceivableTable(session).hasUntrackedEntries();
+        return !isBuiltOn(basis());
     }
 
-    /** Marks the cards that {@link #hasUnmarkedChanges} has reported. Many such cards can take several calls. */
+    /** Marks the cards that {@link #hasUnmarkedChanges} has reported. */
     void markChanges() {
-        StaleReceivableTable stale = new StaleReceivableTable(session);
         String basis = basis();
         if (!isBuiltOn(basis)) {
-            stale.markAll();
+            new StaleReceivableTable(session).markAll();
             new StoreMetadata(session).put(BASIS, basis);
         }
-        stale.markUntrackedEntries();
     }
 
     /** Computes the index rows of a marked card. This only reads the store. */

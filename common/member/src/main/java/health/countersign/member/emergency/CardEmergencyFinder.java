@@ -56,7 +56,7 @@ public record CardEmergencyFinder(LocalMember self, SqlSession session) {
     }
 
     private boolean isInEffect(CommittedVersion version, Instant now) {
-        return PermittingConsent.of(version.resource(), self.epoch().amendment())
+        return PermittingConsent.of(version.resource(), self.epoch())
                 .filter(grant -> now.isBefore(grant.until()))
                 .isPresent();
     }

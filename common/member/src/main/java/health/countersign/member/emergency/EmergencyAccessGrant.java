@@ -8,7 +8,6 @@ import health.countersign.domain.EndorsementPolicy;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionAccessRules;
 import health.countersign.member.card.CardRestrictions;
@@ -77,8 +76,7 @@ public record EmergencyAccessGrant(OrganizationId reader, String reason, Instant
         Submission consent = submission(card, patient);
         Epoch epoch = self.epoch();
         Parties parties = new CardTable(session).parties(card).orElseThrow();
-        if (!epoch.allows(ProtocolFeature.GROUPS)
-                || !self.writes(Section.MEDICAL)
+        if (!self.writes(Section.MEDICAL)
                 || !epoch.canBeWritten(Section.MEDICAL, parties)
                 || CardRestrictions.forAuthor(session, card, since, Set.of()).pause(epoch, parties)) {
             return List.of(List.of(consent));

@@ -2,7 +2,6 @@ package health.countersign.member.erasure;
 
 import health.countersign.domain.ErasureReceipt;
 import health.countersign.domain.Event;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Signature;
 import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.identity.LocalMember;
@@ -69,9 +68,6 @@ public final class ErasureCompletionHandler {
     }
 
     private Future<?> poll() {
-        if (!self.epoch().allows(ProtocolFeature.ERASURE)) {
-            return Future.succeededFuture();
-        }
         boolean everything = all;
         boolean due = polls++ % POLLS_PER_RESEND == 0;
         all = false;

@@ -15,7 +15,6 @@ import health.countersign.domain.KeyId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Section;
@@ -26,6 +25,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.DirectorySubmissionGuard;
 import health.countersign.member.submit.ProposalEligibilityCheck;
 import health.countersign.member.submit.ProposalSigner;
+import health.countersign.member.submit.WriteGate;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventCodec;
@@ -69,7 +69,7 @@ public record ErasureProposalAndResponseSigner(LocalMember self, SqlSession sess
     public OutboxRecord propose(CardId card, Section section, Instant now) {
         Epoch epoch = self.epochContext(session, self.lane(card)).epoch();
         OnlinePrivateKeys own = ProposalSigner.keys(self, epoch);
-        ProposalEligibilityCheck.require(epoch, ProtocolFeature.ERASURE);
+        WriteGate.require(self, epoch);
         Parties parties = self.visibleParties(session, card).orElseThrow(Problems::notFound);
         if (card.isDirectory()) {
             throw DirectorySubmissionGuard.misused(

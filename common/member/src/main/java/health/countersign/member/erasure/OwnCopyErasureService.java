@@ -5,11 +5,10 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.submit.ProposalEligibilityCheck;
+import health.countersign.member.submit.WriteGate;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.ChangeContentEraser;
@@ -70,10 +69,10 @@ public record OwnCopyErasureService(LocalMember self, SqlSession session) {
      *     still-reader}, {@code changes-pending}, {@code last-copy} or {@code last-restricted-copy}
      */
     public Result check(CardId card, boolean acceptLoss, Instant now) {
-        ProposalEligibilityCheck.require(self.epoch(), ProtocolFeature.ERASURE);
         Parties visible = self.visibleParties(session, card).orElseThrow(Problems::notFound);
         List<OrganizationId> parties = self.epoch().members(visible);
         if (!self.hasLeft()) {
+            WriteGate.require(self, self.epoch());
             requireNoAccess(card, parties, now);
         }
         List<EndorsedChange> history = new CommittedChangeTable(session)

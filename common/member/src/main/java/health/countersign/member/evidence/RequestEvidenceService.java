@@ -2,7 +2,6 @@ package health.countersign.member.evidence;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.member.attachment.AttachmentFileService;
 import health.countersign.member.card.EvidenceEntryCodec;
 import health.countersign.member.card.RequestEvidenceCheck;
@@ -10,7 +9,6 @@ import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.BilledCare;
-import health.countersign.member.submit.ProposalEligibilityCheck;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.SecurityLabels;
@@ -29,22 +27,6 @@ import java.util.Set;
 public record RequestEvidenceService(LocalMember self, StoreExecutor store, AttachmentFileService files) {
     /** The size in bytes above which a Bundle is stored in an attachment file. */
     public static final int MAX_INLINE_BYTES = 128 * 1024;
-
-    private static final List<ProtocolFeature> FEATURES = List.of(
-            ProtocolFeature.AUTHORIZATION,
-            ProtocolFeature.ATTACHMENTS,
-            ProtocolFeature.GROUPS,
-            ProtocolFeature.RESTRICTIONS,
-            ProtocolFeature.CONFIDENTIAL_CLAIMS);
-
-    /**
-     * Checks that the consortium can protect evidence. The privacy mode makes no difference.
-     *
-     * @throws ProblemException 422 {@code amendment-missing}, which names the first missing protocol feature
-     */
-    public void requireEnabled() {
-        FEATURES.forEach(feature -> ProposalEligibilityCheck.require(self.epoch(), feature));
-    }
 
     /**
      * Returns the changes of the evidence and of the Claim, which the caller must submit as one atomic group. A label

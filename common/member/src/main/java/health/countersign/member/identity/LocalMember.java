@@ -235,8 +235,7 @@ public final class LocalMember {
      * organization has not stored that content yet.
      */
     public boolean isErased(SqlSession session, Header header) {
-        return epoch().allows(ProtocolFeature.ERASURE)
-                && header.erasure().isEmpty()
+        return header.erasure().isEmpty()
                 && new ErasureTable(session).affects(header.card())
                 && (new ErasureTable(session).cover(header) || new ErasedCopyTable(session).covers(header));
     }
@@ -265,9 +264,6 @@ public final class LocalMember {
 
     /** Returns this organization's provider directory, or empty if it cannot write one. It may not exist yet. */
     public Optional<CardId> directory(SqlSession session) {
-        if (!epoch().allows(ProtocolFeature.DIRECTORY)) {
-            return Optional.empty();
-        }
         CardId card = CardId.directoryOf(id);
         Epoch epoch = epochContext(session, lane(card)).epoch();
         // Before the feature was enabled, the ledger accepted a card with this id from any member.

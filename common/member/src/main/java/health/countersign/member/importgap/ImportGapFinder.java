@@ -20,11 +20,11 @@ public record ImportGapFinder(ResourceAccessPolicy access) {
      * whose token covers the whole card get titles, because a title can quote a message or concern another person.
      */
     public List<ImportGap> of(CardId card) {
-        boolean isGuardian = access.caller().isGuardian();
-        boolean showsTitles = !isGuardian && !access.caller().isPatient() && !access.isScopeLimited(card);
+        boolean hidesConfidential = access.caller().hasGuardianLimits();
+        boolean showsTitles = access.caller().isStaff() && !access.isScopeLimited(card);
         return new ImportGapTable(access.session())
                 .open(card).stream()
-                        .filter(gap -> !(isGuardian && gap.confidential()))
+                        .filter(gap -> !(hidesConfidential && gap.confidential()))
                         .filter(gap -> gap.type().isEmpty()
                                 ? PrivacyNotice.readsClinicalData(access, card)
                                 : access.allows(gap.type(), card))

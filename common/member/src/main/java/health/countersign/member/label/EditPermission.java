@@ -89,6 +89,6 @@ final class EditPermission {
 
     private boolean isInScope(EntryNode node) {
         Caller caller = updates.caller();
-        return !(caller.isPatient() || caller.isGuardian()) || updates.allows(node.type, node.card);
+        return caller.isStaff() || updates.allows(node.type, node.card);
     }
 }

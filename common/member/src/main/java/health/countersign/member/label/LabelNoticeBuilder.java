@@ -73,7 +73,7 @@ final class LabelNoticeBuilder {
      * @param affected the other entries that change because of this entry's label
      */
     List<LabelNotice> of(EntryNode entry, List<EntryNode> affected) {
-        if (reads.caller().isGuardian() || !reads.allows(entry.type, entry.card)) {
+        if (reads.caller().hasGuardianLimits() || !reads.allows(entry.type, entry.card)) {
             return List.of();
         }
         List<LabelNotice> notices = new ArrayList<>();

@@ -1,7 +1,6 @@
 package health.countersign.member.label;
 
 import health.countersign.domain.CardId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.access.ResourceAccessPolicy;
@@ -44,9 +43,7 @@ public record LabelSpreader(LocalMember self, SqlSession session, Caller caller,
      * @param otherCards the cards of the request's entries that are not written, because they are unchanged
      */
     public <K> Map<K, LabelEffect> spread(Map<K, EntryWrite> writes, Set<CardId> otherCards) {
-        Map<CardId, List<EntryVersion>> cards = self.epoch().allows(ProtocolFeature.RESTRICTIONS)
-                ? affectedCards(writes.values(), otherCards)
-                : Map.of();
+        Map<CardId, List<EntryVersion>> cards = affectedCards(writes.values(), otherCards);
         if (cards.isEmpty()) {
             return Map.of();
         }

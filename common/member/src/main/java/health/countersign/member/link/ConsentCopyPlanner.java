@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.member.card.ConsentCopyOrigin;
 import health.countersign.member.card.RestrictionCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.submit.Submission;
+import health.countersign.rules.resource.DerivedConsent;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.GuardianRestrictionMark;
 import health.countersign.rules.resource.PermittingConsent;
@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>The Consent is copied to each linked card.
  *   <li>If a copy is edited, the same edit is made to the original.
+ *       The copy of a {@link DerivedConsent} is restored instead.
  *   <li>If the cards are unlinked, the copy is deactivated.
  * </ul>
  *
@@ -73,9 +74,6 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
      * cards.
      */
     public List<Submission> requiredChanges(CardId card, Instant now) {
-        if (!self.epoch().allows(ProtocolFeature.CONSENT)) {
-            return List.of();
-        }
         Set<CardId> person = new LinkedCardFinder(session).person(card).undisputed();
         return person.stream()
                 .flatMap(this::consents)
@@ -101,10 +99,9 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
         }
         ConsentCopyOrigin origin = new ConsentCopyOrigin(
                 original.card(), original.stored().id(), original.stored().change());
-        boolean enforced = PermittingConsent.of(original.tree(), self.epoch().amendment())
+        boolean enforced = PermittingConsent.of(original.tree(), self.epoch())
                 .map(PermittingConsent::until)
-                .or(() -> RestrictingConsent.of(original.tree(), self.epoch().amendment())
-                        .map(RestrictingConsent::until))
+                .or(() -> RestrictingConsent.of(original.tree(), self.epoch()).map(RestrictingConsent::until))
                 .filter(now::isBefore)
                 .isPresent();
         Optional<ObjectNode> wanted = copy(original, origin, target);
@@ -124,6 +121,9 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
         // resource.
         Optional<ConsentCopyOrigin> copied = ConsentCopyOrigin.of(copy.tree());
         boolean current = copied.equals(Optional.of(origin));
+        if (enforced && differs(copy, original) && DerivedConsent.isDerived(origin.id())) {
+            return wanted.map(copy::update);
+        }
         if (enforced && differs(copy, original) && (current || (copied.isEmpty() && isNewer(copy, original)))) {
             return Optional.of(original.update(withFields(original.tree(), copy.tree())));
         }

@@ -36,8 +36,7 @@ import java.util.stream.Stream;
  * Builds the changes that record a user's decision on whether two cards belong to the same patient. Each card gets one
  * change. The change stores the new decision, and removes any links or earlier decisions that contradict the new one.
  *
- * <p>A decision is stored as an extra Patient resource without demographics, because members that run older Countersign
- * releases also accept that resource type.
+ * <p>A decision is stored as an extra Patient resource without demographics, so it needs no protocol feature.
  */
 public record SamePatientDecisionPlanner(LocalMember self, SqlSession session) {
     private static final String PATIENT = "Patient";

@@ -9,6 +9,7 @@ import health.countersign.member.seal.BatchSealingHandler;
 import health.countersign.member.seal.LaneStateProvider;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.EpochTable;
 import health.countersign.store.ledger.LaneHeadTable;
 import health.countersign.store.ledger.LaneHeadTable.Head;
 import health.countersign.store.ledger.LegacyEpochRepair;
@@ -67,6 +68,7 @@ public final class LedgerFollowerService {
         return memberContext
                 .store()
                 .write(session -> {
+                    new EpochTable(session).begin(self.consortium().document());
                     List<Head> heads = new ArrayList<>();
                     for (int lane = 0; lane < self.document().lanes(); lane++) {
                         LaneHeadTable lanes = new LaneHeadTable(session);

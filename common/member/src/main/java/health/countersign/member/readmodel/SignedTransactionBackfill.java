@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 
 /**
  * Completes this organization's copy of the ledger. It fetches the lanes' genesis transactions, and the transactions
- * that a release before 0.4.0 applied without storing them. A replica with such a release can still be running, so the
- * task is repeated.
+ * that a release before 0.4.0 applied without storing them. The task is repeated, because the ledger can be
+ * unavailable.
  */
 public final class SignedTransactionBackfill {
     private static final String TASK = "complete the local copy of the ledger";

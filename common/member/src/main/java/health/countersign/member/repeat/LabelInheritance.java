@@ -65,6 +65,7 @@ public record LabelInheritance(SqlSession session, Caller caller, AttachmentText
     public <K> Map<K, Confidentiality> find(Map<K, ProposedEntry> entries) {
         Map<K, Confidentiality> raised = new HashMap<>();
         // A guardian could test for a diagnosis by writing it, and checking whether the entry disappears.
+        // An unidentified user may be a clinician, whose entry would otherwise disclose the fact to all parties.
         if (caller.isGuardian()) {
             return raised;
         }

@@ -27,9 +27,12 @@ import health.countersign.member.claim.PatientAuthorizations;
 import health.countersign.member.claim.PatientClaims;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.link.IdentityWarningFinder;
+import health.countersign.rules.resource.ConsentRefusal;
+import health.countersign.rules.resource.DerivedConsent;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.resource.RestrictingConsent;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.EntryTable;
@@ -132,6 +135,8 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
             }
             if (entry.type().equals(PermittingConsent.TYPE)) {
                 addEffect(node, effectOf(entry, access, card));
+                DerivedConsent.sourceOf(FhirJsonCodec.read(entry.body()))
+                        .ifPresent(source -> node.put("derivedFrom", source));
             }
             node.putRawValue("resource", raw(entry.body()));
         }
@@ -194,7 +199,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                 card,
                 consent.change(),
                 FhirJsonCodec.read(consent.body()),
-                self.epoch().amendment(),
+                self.epoch(),
                 access.now());
     }
 
@@ -204,6 +209,21 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                 .ifPresent(ids -> ids.stream().map(OrganizationId::value).forEach(node.putArray("readers")::add));
         effect.excluded()
                 .ifPresent(ids -> ids.stream().map(OrganizationId::value).forEach(node.putArray("excluded")::add));
+        if (!effect.refusal().isEmpty()) {
+            addRefusal(node.putObject("refusal"), effect.refusal());
+        }
+    }
+
+    private static void addRefusal(ObjectNode node, ConsentRefusal refusal) {
+        node.put("stricter", refusal.stricter());
+        refusal.guardians().forEach(node.putArray("guardians")::add);
+        ArrayNode restrictions = node.putArray("restrictions");
+        for (RestrictingConsent restriction : refusal.restrictions()) {
+            ObjectNode item = restrictions.addObject();
+            restriction.excluded().stream().map(OrganizationId::value).forEach(item.putArray("excluded")::add);
+            restriction.start().ifPresent(time -> item.put("from", time.toString()));
+            restriction.end().ifPresent(time -> item.put("until", time.toString()));
+        }
     }
 
     /**

@@ -53,9 +53,7 @@ public record ClaimRestrictionProposer(
         periodicTasks.every(
                 Duration.ofMillis(500),
                 "make billed care confidential",
-                () -> caughtUp.getAsBoolean() && self.epoch().allowsConfidentialClaims()
-                        ? checkDueCards()
-                        : Future.succeededFuture());
+                () -> caughtUp.getAsBoolean() ? checkDueCards() : Future.succeededFuture());
     }
 
     private Future<?> checkDueCards() {

@@ -44,7 +44,7 @@ public final class EscrowRecorder {
 
     /**
      * Returns whether the approval must wait, so that the files have a second copy when the change commits. It waits
-     * for only one attempt, because the author may be unreachable over HTTP, or may run a release without escrow.
+     * for only one attempt, because the author may be unreachable over HTTP.
      */
     boolean awaitsFiles(SqlSession session, Proposal proposal) {
         return downloading

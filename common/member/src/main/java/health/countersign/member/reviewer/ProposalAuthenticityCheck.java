@@ -82,7 +82,7 @@ record ProposalAuthenticityCheck(LocalMember self) {
      * ids that the wraps declare.
      */
     private boolean sectionWrapsValid(List<Wrap> wraps, Header header, Epoch epoch) {
-        if (!(epoch.version() > 1 ? header.createsKeys() : header.startsSection())) {
+        if (!(epoch.usesOriginalProtocol() ? header.startsSection() : header.createsKeys())) {
             return wraps.isEmpty();
         }
         Set<WrapSlot> expected = new HashSet<>();

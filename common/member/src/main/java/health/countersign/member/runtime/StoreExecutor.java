@@ -37,7 +37,8 @@ public final class StoreExecutor {
 
     /** Reads the store on a worker thread. */
     public <T> Future<T> read(Function<SqlSession, T> work) {
-        return compute(() -> database.read(work));
+        long queuedNanos = System.nanoTime();
+        return compute(() -> database.read(queuedNanos, work));
     }
 
     /** Reads the store on a worker thread. Fails with 503 if the read is cancelled before a thread is free. */

@@ -2,7 +2,6 @@ package health.countersign.member.submit;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.HeaderExtensions;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.AutoResubmissionTable;
@@ -46,7 +45,7 @@ public record CompanionChanges(
      * @param complete see {@link ProposalSigner#sign}
      */
     public SignedChanges sign(SqlSession session, ProposalSigner signer, List<Submission> group, boolean complete) {
-        int room = signer.self().epoch().allows(ProtocolFeature.GROUPS) ? HeaderExtensions.MAX_GROUP - group.size() : 0;
+        int room = HeaderExtensions.MAX_GROUP - group.size();
         CardId card = group.get(0).card();
         List<Submission> atomic = new ArrayList<>();
         List<Submission> separate = new ArrayList<>();

@@ -7,15 +7,15 @@ import health.countersign.domain.Header;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
-import health.countersign.domain.ProtocolFeature;
-import health.countersign.fhir.value.FhirReference;
+import health.countersign.domain.Role;
 import health.countersign.member.card.EvidenceEntryCodec;
 import health.countersign.member.card.RequestEvidenceCheck;
 import health.countersign.member.claim.BillingOfficeResolver;
 import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.member.claim.RestrictedCareFinder;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.ledger.CommittedChangeTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,17 +24,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Selects the readers of a confidential claim: its author, the treating organization, its office and the payer. */
-record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, PrivacyMode mode, Instant now) {
-    private static final Set<String> VOID_STATUSES = Set.of("cancelled", "aborted", "entered-in-error");
+record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, Instant now) {
 
     /**
      * Returns the audience of the change, or empty if the change is not a confidential claim.
      *
-     * @throws ProblemException if the entries need different audiences, or if nobody could countersign them. In strict
-     *     mode, also if they state a restricted fact and the protocol feature is not enabled.
+     * @throws ProblemException if the entries need different audiences, or if nobody could countersign them
      */
     Optional<ChangeAudience> select(Parties parties) {
         Submission submission = context.submission();
@@ -43,12 +41,6 @@ record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver co
         }
         if (submission.entries().stream().anyMatch(entry -> EvidenceEntryCodec.isEvidence(entry.type(), entry.id()))) {
             return Optional.of(evidenceAudience(submission, parties));
-        }
-        if (!epoch.allowsConfidentialClaims()) {
-            if (mode == PrivacyMode.STRICT && statesRestrictedFact(submission)) {
-                throw ConfidentialCare.featureMissing();
-            }
-            return Optional.empty();
         }
         Map<String, ConfidentialCare> confidential =
                 ConfidentialCareResolver.resolve(context.self(), context.session(), submission);
@@ -71,8 +63,6 @@ record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver co
 
     /** The evidence of a prior authorization is for its payer alone. Only this service marks evidence with a payer. */
     private ChangeAudience evidenceAudience(Submission evidence, Parties parties) {
-        ProposalEligibilityCheck.require(epoch, ProtocolFeature.RESTRICTIONS);
-        ProposalEligibilityCheck.require(epoch, ProtocolFeature.CONFIDENTIAL_CLAIMS);
         ConfidentialCare care =
                 evidence.care().confidential().get(evidence.entries().get(0).name());
         if (care == null) {
@@ -92,22 +82,6 @@ record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver co
         return new ChangeAudience(care.level(), members);
     }
 
-    private boolean statesRestrictedFact(Submission submission) {
-        return IntStream.range(0, submission.entries().size()).anyMatch(index -> {
-            String name = submission.entries().get(index).name();
-            ConfidentialCare care = submission.care().confidential().get(name);
-            return care != null
-                    && care.certain()
-                    && !isVoid(name, submission.resources().get(index));
-        });
-    }
-
-    /** An entry that is already shared must remain voidable after its care has been labeled. */
-    private boolean isVoid(String name, JsonNode resource) {
-        return VOID_STATUSES.contains(resource.path("status").asText())
-                && context.card().stored(FhirReference.of(name)).isPresent();
-    }
-
     private ChangeAudience audience(ConfidentialCare care, JsonNode resource, Parties parties) {
         Submission submission = context.submission();
         Set<OrganizationId> readers = new HashSet<>(care.readers());
@@ -117,6 +91,10 @@ record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver co
         readers.addAll(PayerAudienceSelector.payersOfConfidential(epoch, context, resource, parties));
         if (!care.certain() && members(readers, parties).size() < 2) {
             onlyAuthorOfRestrictedCare().ifPresent(readers::add);
+        }
+        if (resource.path("resourceType").asText().equals("ChargeItem")
+                && members(readers, parties).size() < 2) {
+            onlyTreatingOrganization().ifPresent(readers::add);
         }
         List<Organization> members = members(readers, parties);
         if (members.size() < 2) {
@@ -135,6 +113,24 @@ record ConfidentialAudienceSelector(Epoch epoch, SubmissionDependencyResolver co
                 .filter(readers::contains)
                 .flatMap(member -> epoch.document().organization(member).stream())
                 .toList();
+    }
+
+    /** A charge has no payer and cites no visit, so its provider is known only if no other has written to the card. */
+    private Optional<OrganizationId> onlyTreatingOrganization() {
+        List<OrganizationId> providers = Stream.concat(
+                        Stream.of(context.self().id()),
+                        new LinkedCardFinder(context.session())
+                                .of(context.submission().card()).stream()
+                                        .flatMap(card -> new CommittedChangeTable(context.session())
+                                                .receipts(card).values().stream())
+                                        .map(CommittedChangeTable.Receipt::author))
+                .distinct()
+                .filter(author -> epoch.document()
+                        .organization(author)
+                        .filter(member -> member.roles().contains(Role.MEDICAL))
+                        .isPresent())
+                .toList();
+        return providers.size() == 1 ? Optional.of(providers.get(0)) : Optional.empty();
     }
 
     /** An organization that wrote all restricted entries learns no restricted fact from a claim, so it may approve. */

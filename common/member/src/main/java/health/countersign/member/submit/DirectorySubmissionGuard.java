@@ -2,7 +2,6 @@ package health.countersign.member.submit;
 
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Parties;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -27,7 +26,6 @@ public record DirectorySubmissionGuard(LocalMember self, Epoch epoch) {
 
     /** Returns the directory's parties, or throws a {@link ProblemException} if the change is not allowed. */
     Parties require(SqlSession session, Submission submission) {
-        ProposalEligibilityCheck.require(epoch, ProtocolFeature.DIRECTORY);
         if (!self.directory(session).equals(Optional.of(submission.card()))) {
             throw notOwner();
         }

@@ -14,7 +14,6 @@ import health.countersign.fhir.value.Identifier;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.claim.ClaimPayerResolver;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -37,8 +36,7 @@ import java.util.stream.Stream;
  * @param confidential whether the entries are confidential. Providers do not read such entries by default, so an
  *     insurer that is also a provider must then be selected like any other payer.
  */
-record PayerAudienceSelector(
-        Epoch epoch, SubmissionDependencyResolver context, PrivacyMode mode, boolean confidential) {
+record PayerAudienceSelector(Epoch epoch, SubmissionDependencyResolver context, boolean confidential) {
     /** The types that can be paid but have no payer. All insurers read them, and therefore also their payments. */
     private static final List<String> SHARED_BILL_TYPES = List.of("Invoice", "Account", "ChargeItem");
 
@@ -46,8 +44,8 @@ record PayerAudienceSelector(
      * Returns the audience of the change, or empty if all readers of its section get it.
      *
      * @param readers the organizations that read the card by consent
-     * @throws ProblemException if the payer is not a member or not a party, and in strict mode if the change cannot be
-     *     limited to one payer
+     * @throws ProblemException if the payer is not a member or not a party, or if the change cannot be limited
+     *     to one payer
      */
     Optional<List<Organization>> select(Parties parties, List<OrganizationId> readers) {
         PayerAudience audience = new PayerAudience(epoch);
@@ -64,11 +62,10 @@ record PayerAudienceSelector(
         if (!PayerAudience.needsApprovalOf(
                 members,
                 epoch.resolve(submission.section(), parties, context.self().id()))) {
-            rejectIfStrict(
+            throw problem(
                     "policy-unsatisfiable",
                     "Insurers that cannot read this change could approve it on their own."
                             + " Amend the section's policy so that it also requires a provider.");
-            return Optional.empty();
         }
         return Optional.of(members.stream()
                 .flatMap(member -> epoch.document().organization(member).stream())
@@ -78,12 +75,12 @@ record PayerAudienceSelector(
     /**
      * Returns the insurers that pay the claim to which a confidential entry belongs.
      *
-     * @throws ProblemException in both privacy modes, if the payer is uncertain or there are several
+     * @throws ProblemException if the payer is uncertain or there are several
      */
     static Set<OrganizationId> payersOfConfidential(
             Epoch epoch, SubmissionDependencyResolver context, JsonNode resource, Parties parties) {
         List<Set<OrganizationId>> payers =
-                new PayerAudienceSelector(epoch, context, PrivacyMode.STRICT, true).payers(List.of(resource), parties);
+                new PayerAudienceSelector(epoch, context, true).payers(List.of(resource), parties);
         if (payers.size() > 1) {
             throw problem(
                     "payers-mixed", "A confidential entry concerns several insurers. Submit one for each insurer.");
@@ -93,19 +90,17 @@ record PayerAudienceSelector(
 
     private boolean isForOnePayer(List<Set<OrganizationId>> payers) {
         if (payers.size() > 1) {
-            rejectIfStrict(
+            throw problem(
                     "payers-mixed",
                     "The entries concern different insurers. Submit a separate change for each insurer.");
-            return false;
         }
         boolean hasCoverage = context.submission().entries().stream()
                 .anyMatch(entry -> entry.type().equals("Coverage"));
         if (hasCoverage && !payers.isEmpty()) {
-            rejectIfStrict(
+            throw problem(
                     "payers-mixed",
                     "All insurers must be able to read a Coverage, but other entries of this change concern only one"
                             + " insurer. Submit the Coverage as a separate change.");
-            return false;
         }
         return !payers.isEmpty();
     }
@@ -195,7 +190,7 @@ record PayerAudienceSelector(
                         .of(context.submission().card()).stream()
                                 .flatMap(linked -> context.self().visibleParties(context.session(), linked).stream())));
         if (insurers.size() > 1) {
-            rejectIfStrict(
+            throw problem(
                     "payer-unknown",
                     CardEntry.proposed(resource, Section.BILLING).name()
                             + " does not identify exactly one claim on this card, and the patient has several insurers "
@@ -225,12 +220,11 @@ record PayerAudienceSelector(
         if (insurers.size() <= 1) {
             return Optional.of(restrictedInsurers(insurers));
         }
-        rejectIfStrict(
+        throw problem(
                 "payer-unknown",
                 "The card has several insurers " + insurers
                         + ". Name the payer in 'insurer.identifier', with the system " + MemberReferenceResolver.SYSTEM
                         + ", or refer to its Coverage.");
-        return Optional.of(restrictedInsurers(insurers));
     }
 
     /** A stored claim may keep an unknown member id, so that it can be voided after its payer has left. */
@@ -278,12 +272,6 @@ record PayerAudienceSelector(
         return members.stream()
                 .filter(confidential ? payers::isInsurer : payers::readsOnlyOwnClaims)
                 .collect(Collectors.toSet());
-    }
-
-    private void rejectIfStrict(String code, String detail) {
-        if (mode == PrivacyMode.STRICT) {
-            throw problem(code, detail);
-        }
     }
 
     private static ProblemException problem(String code, String detail) {

@@ -5,16 +5,13 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
-import health.countersign.rules.resource.CitableFieldPaths;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.check.CheckCardEntries;
-import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import java.util.List;
@@ -29,7 +26,6 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
      * @throws health.countersign.platform.http.ProblemException if the submission is not allowed
      */
     Parties require(SqlSession session, Submission submission) {
-        requireSupportedTypes(submission);
         if (submission.card().isDirectory()) {
             return new DirectorySubmissionGuard(self, epoch).require(session, submission);
         }
@@ -45,9 +41,7 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
         if (!epoch.isLimitedWriter(self.id(), section) || !epoch.isParty(parties, self.id())) {
             requireWriter(self, epoch, section, parties);
         }
-        if (epoch.allows(ProtocolFeature.ERASURE)) {
-            requireNotErased(session, submission.card());
-        }
+        requireNotErased(session, submission.card());
         EmergencyConsentGuard.require(session, submission);
         try {
             epoch.resolve(section, parties, self.id());
@@ -65,8 +59,6 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
                         CheckCardEntries.position(submission.card(), name).isPresent())) {
             throw Problems.notFound();
         }
-        require(epoch, ProtocolFeature.CHECKS);
-        require(epoch, ProtocolFeature.ATTACHMENTS);
         Parties parties = submission
                 .opens()
                 .or(() -> new CardTable(session).parties(submission.card()))
@@ -76,32 +68,6 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
             throw unsatisfiable("A change to a check needs two current members that read the identity section.");
         }
         return parties;
-    }
-
-    private void requireSupportedTypes(Submission submission) {
-        for (Content.Entry entry : submission.entries()) {
-            if (CitableFieldPaths.needsContentVersion2(entry.type()) && !epoch.allows(ProtocolFeature.DIRECTORY)) {
-                throw new ProblemException(
-                        422,
-                        "type-unsupported",
-                        "Resource type not supported",
-                        "The resource type %s requires the protocol feature 'directory'. Enable it with an amendment."
-                                .formatted(entry.type()));
-            }
-        }
-    }
-
-    /** Rejects the request unless the consortium has enabled the protocol feature. */
-    public static void require(Epoch epoch, ProtocolFeature feature) {
-        if (!epoch.allows(feature)) {
-            throw new ProblemException(
-                    422,
-                    "amendment-missing",
-                    "Protocol feature not enabled",
-                    "This operation requires the protocol feature '" + feature.wire()
-                            + "', which is not enabled yet. To enable it, the consortium's members must sign "
-                            + (epoch.amendment().isEmpty() ? "their first amendment." : "another amendment."));
-        }
     }
 
     /**
@@ -144,12 +110,12 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
     }
 
     private void require(SqlSession session, CardId card, Handover handover) {
-        if (!epoch.allows(ProtocolFeature.HANDOVER)) {
-            throw notHandedOver("The parties of a card cannot be changed yet. To enable this feature, the consortium's"
-                    + " members must sign their first amendment.");
-        }
         if (!epoch.members().containsAll(handover.parties())) {
-            throw notHandedOver("All parties must be consortium members.");
+            throw new ProblemException(
+                    422,
+                    "card-not-handed-over",
+                    "Card's parties cannot be changed",
+                    "All parties must be consortium members.");
         }
         if (!epoch.canBeWritten(Section.IDENTITY, Parties.of(handover.parties()))) {
             throw unsatisfiable("The new list of parties cannot satisfy the approval policy of the identity section, so"
@@ -159,10 +125,6 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
         if (new CardTable(session).parties(card).isEmpty()) {
             throw DependencyPendingException.card();
         }
-    }
-
-    private static ProblemException notHandedOver(String detail) {
-        return new ProblemException(422, "card-not-handed-over", "Card's parties cannot be changed", detail);
     }
 
     private static ProblemException unsatisfiable(String detail) {

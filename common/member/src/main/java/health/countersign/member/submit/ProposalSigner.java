@@ -18,7 +18,6 @@ import health.countersign.domain.Nonce;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
@@ -110,7 +109,9 @@ public record ProposalSigner(
      */
     private record Draft(Submission submission, Content content, Digest commitment) {}
 
-    private Draft draft(SqlSession session, Submission submission) {
+    private Draft draft(SqlSession session, Submission requested) {
+        Submission submission =
+                new DerivedConsentPlanner(self, session, requested.card(), clock.instant()).complete(requested);
         Set<String> facts = dependencies(session, submission).facts();
         Content content = Content.of(submission.reason(), submission.entries(), facts, submission.citations());
         return new Draft(
@@ -129,9 +130,10 @@ public record ProposalSigner(
         Submission submission = draft.submission();
         CardId card = submission.card();
         Epoch epoch = self.epochContext(session, self.lane(card)).epoch();
+        WriteGate.require(self, epoch);
         OnlinePrivateKeys own = keys(self, epoch);
         Parties parties = new ProposalEligibilityCheck(self, epoch).require(session, submission);
-        Optional<Confidentiality> level = labels.level(epoch, submission);
+        Optional<Confidentiality> level = labels.level(submission);
         SubmissionDependencyResolver dependencies = dependencies(session, submission);
         Set<ChangeId> requires = dependencies.requires(complete);
         previous.ifPresent(requires::add);
@@ -165,42 +167,30 @@ public record ProposalSigner(
             Parties parties,
             List<OrganizationId> readers,
             Instant now) {
-        Optional<ChangeAudience> ordinary = new ConfidentialAudienceSelector(epoch, context, labels.mode(), now)
+        Optional<ChangeAudience> ordinary = new ConfidentialAudienceSelector(epoch, context, now)
                 .select(parties)
-                .or(() -> new PayerAudienceSelector(epoch, context, labels.mode(), false)
+                .or(() -> new PayerAudienceSelector(epoch, context, false)
                         .select(parties, readers)
                         .map(members -> new ChangeAudience(Confidentiality.NORMAL, members)));
         return new SettlementAudienceSelector(epoch, context, now).narrow(ordinary, parties, readers);
     }
 
     private static byte[] plaintext(Epoch epoch, Content content) {
-        return CompressedContentCodec.of(epoch)
-                .flatMap(codec -> codec.encode(content))
-                .orElseGet(content::bytes);
+        return CompressedContentCodec.of(epoch).orElseThrow().encode(content).orElseGet(content::bytes);
     }
 
     /** Returns the error for a change that exceeds a Kafka record. Callers do not see the citations that fill it. */
-    private RuntimeException tooLarge(int recordBytes, Header header, Content content) {
-        Epoch epoch = self.epoch().at(header.consortium()).orElseThrow();
-        boolean featureHelps = !epoch.allows(ProtocolFeature.LARGE_CLAIMS)
-                && CompressedContentCodec.LARGE_CLAIMS
-                        .encode(content)
-                        .filter(plain -> plain.length < EventLog.MAX_RECORD_BYTES * 2 / 3)
-                        .isPresent();
-        if (content.citations().isEmpty() && !featureHelps) {
+    private RuntimeException tooLarge(int recordBytes, Content content) {
+        if (content.citations().isEmpty()) {
             return new RecordTooLargeException(recordBytes);
         }
-        String citations = content.citations().isEmpty()
-                ? ""
-                : " The change includes %d citations, one for each clinical resource that its claims refer to."
-                        .formatted(content.citations().size());
-        String remedy = featureHelps
-                ? "To make it fit, the consortium's members must enable the protocol feature '"
-                        + ProtocolFeature.LARGE_CLAIMS.wire() + "' with an amendment. Until then, send"
-                : "Send";
-        return Problems.tooLarge(("The encrypted and encoded change is %d bytes, which exceeds the limit of %d bytes.%s"
-                        + " %s fewer or smaller resources in one change.")
-                .formatted(recordBytes, EventLog.MAX_RECORD_BYTES, citations, remedy));
+        return Problems.tooLarge(("The encrypted and encoded change is %d bytes, which exceeds the limit of %d bytes."
+                        + " The change includes %d citations, one for each clinical resource that its claims refer to."
+                        + " Send fewer or smaller resources in one change.")
+                .formatted(
+                        recordBytes,
+                        EventLog.MAX_RECORD_BYTES,
+                        content.citations().size()));
     }
 
     private static HeaderExtensions extensions(
@@ -328,7 +318,7 @@ public record ProposalSigner(
         Header header = proposal.header();
         byte[] record = EventCodec.encode(List.of(submitted));
         if (record.length > EventLog.MAX_RECORD_BYTES) {
-            throw tooLarge(record.length, header, content);
+            throw tooLarge(record.length, content);
         }
         OutboxRecord outboxRecord =
                 new OutboxRecord(proposal.id(), self.lane(header.card()), header.card(), Bytes.of(record));

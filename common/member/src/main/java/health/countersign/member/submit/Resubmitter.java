@@ -285,7 +285,10 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                             == failed.all().get(0).header().requires().size();
             return neverExisted ? sign(session, failed, group, false) : List.of();
         } catch (ProblemException refused) {
-            new AutoResubmissionTable(session).remove(failed.last());
+            // After a 503, such as that of a closed WriteGate, the scheduler tries again later.
+            if (refused.problem().status() != 503) {
+                new AutoResubmissionTable(session).remove(failed.last());
+            }
             return List.of();
         }
     }

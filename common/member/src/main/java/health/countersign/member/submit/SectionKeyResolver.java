@@ -11,7 +11,6 @@ import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
@@ -76,8 +75,7 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
                         open -> mayIntroduceKeys(open, section, parties) && !dependsOnFailed(open));
         Optional<SectionKeySet> keys = latest.flatMap(change -> new SectionKeyTable(session).of(card, section, change))
                 .map(SectionKeyTable.SectionKeyRow::keys);
-        Optional<ChangeId> usable = latest.filter(
-                change -> !epoch.allows(ProtocolFeature.ERASURE) || !new ErasureTable(session).cover(header(change)));
+        Optional<ChangeId> usable = latest.filter(change -> !new ErasureTable(session).cover(header(change)));
         if (usable.isPresent() && matchesReaders(usable.get(), section, addressees)) {
             return new ResolvedKeys(keys.orElseThrow(DependencyPendingException::card), List.of(), latest);
         }
@@ -111,7 +109,7 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
      * to nobody else.
      */
     private boolean matchesReaders(ChangeId keyChange, Section section, Parties addressees) {
-        if (epoch.version() == 1) {
+        if (epoch.usesOriginalProtocol()) {
             return true;
         }
         Header header = header(keyChange);

@@ -3,15 +3,12 @@ package health.countersign.member.submit;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Confidentiality;
-import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.claim.ConfidentialCare;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
@@ -31,42 +28,36 @@ import java.util.stream.Stream;
  *
  * @param rules the review rules of this organization
  */
-public record SecurityLabelPolicy(RuleSet rules, PrivacyMode mode) {
+public record SecurityLabelPolicy(RuleSet rules) {
 
     /**
-     * Returns the confidentiality level of the change, or empty if the change is not restricted. In legacy mode, a
-     * label that cannot be enforced is ignored, and a change with different labels gets the highest level.
+     * Returns the confidentiality level of the change, or empty if the change is not restricted.
      *
-     * @throws ProblemException in strict mode, if the change cannot be protected exactly as its labels ask
+     * @throws ProblemException if the change cannot be protected exactly as its labels ask
      */
-    Optional<Confidentiality> level(Epoch epoch, Submission submission) {
+    Optional<Confidentiality> level(Submission submission) {
         // ConfidentialAudienceSelector enforces the labels of claims and of the entries that belong to them.
-        boolean holdsClaims =
-                Confidentiality.NORMAL.appliesTo(submission.section()) && epoch.allowsConfidentialClaims();
+        boolean holdsClaims = Confidentiality.NORMAL.appliesTo(submission.section());
         Optional<Confidentiality> level = SecurityLabels.of(submission.resources().stream()
                 .filter(resource -> !holdsClaims || !ConfidentialCare.canCover(resource))
                 .toList());
-        if (level.isPresent() && mode == PrivacyMode.STRICT) {
-            requireEnforceable(epoch, submission, level);
+        if (level.isPresent()) {
+            requireEnforceable(submission, level);
         }
-        return level.filter(
-                any -> submission.section() == Section.MEDICAL && epoch.allows(ProtocolFeature.RESTRICTIONS));
+        return level;
     }
 
-    private static void requireEnforceable(Epoch epoch, Submission submission, Optional<Confidentiality> level) {
+    private static void requireEnforceable(Submission submission, Optional<Confidentiality> level) {
         if (submission.section() != Section.MEDICAL) {
             throw new ProblemException(
                     422,
                     "label-not-enforceable",
                     "Security label cannot be enforced",
-                    ("An entry of the %s section is labeled restricted, but only medical entries can be restricted."
-                                    + " With the protocol feature 'confidential-claims', so can claims,"
-                                    + " charges and payments."
-                                    + " Nothing was shared. To share the entry with the card's parties,"
-                                    + " remove the label.")
+                    ("An entry of the %s section is labeled restricted, but only medical entries, claims, charges"
+                                    + " and payments can be restricted. Nothing was shared. To share the entry with"
+                                    + " the card's parties, remove the label.")
                             .formatted(submission.section()));
         }
-        ProposalEligibilityCheck.require(epoch, ProtocolFeature.RESTRICTIONS);
         if (!submission.resources().stream().map(SecurityLabels::of).allMatch(level::equals)) {
             throw new ProblemException(
                     422,

@@ -27,7 +27,7 @@ record SettlementAudienceSelector(Epoch epoch, SubmissionDependencyResolver cont
      */
     Optional<ChangeAudience> narrow(Optional<ChangeAudience> ordinary, Parties parties, List<OrganizationId> readers) {
         Submission submission = context.submission();
-        if (!epoch.allowsSettlementsWhilePaused() || !Confidentiality.NORMAL.appliesTo(submission.section())) {
+        if (!Confidentiality.NORMAL.appliesTo(submission.section())) {
             return ordinary;
         }
         CardRestrictions restrictions = CardRestrictions.forAuthor(context.session(), submission.card(), now, Set.of());

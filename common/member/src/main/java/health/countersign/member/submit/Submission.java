@@ -116,6 +116,12 @@ public record Submission(
                 card, opens, section, reason, other, parsed, facts, care, bases, requires, deadline, handover);
     }
 
+    /** Returns a copy of this submission with other base versions. */
+    Submission withBases(Map<String, Optional<ChangeId>> other) {
+        return new Submission(
+                card, opens, section, reason, entries, resources, facts, care, other, requires, deadline, handover);
+    }
+
     /** Returns a copy of this submission that is committed only after the given change. */
     Submission requiring(ChangeId change) {
         Set<ChangeId> all = Stream.concat(requires.stream(), Stream.of(change)).collect(Collectors.toSet());

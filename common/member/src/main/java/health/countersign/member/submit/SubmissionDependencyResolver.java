@@ -8,7 +8,6 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
@@ -107,9 +106,7 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
         }
         needed.removeIf(new CommittedChangeTable(session)::isCommitted);
         needed.addAll(submission.requires());
-        if (self.epoch().allows(ProtocolFeature.ERASURE)) {
-            new ErasureTable(session).of(submission.card()).forEach(erasure -> needed.add(erasure.change()));
-        }
+        new ErasureTable(session).of(submission.card()).forEach(erasure -> needed.add(erasure.change()));
         submission.citations().forEach(citation -> needed.add(citation.change()));
         return needed;
     }
@@ -129,7 +126,7 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
         readers.removeIf(
                 reader -> epoch.isParty(parties, reader) || !epoch.members().contains(reader));
         submission.resources().stream()
-                .flatMap(resource -> RestrictingConsent.of(resource, epoch.amendment()).stream())
+                .flatMap(resource -> RestrictingConsent.of(resource, epoch).stream())
                 .forEach(restriction -> readers.removeIf(reader -> restriction.appliesTo(reader, now)));
         readers.stream().filter(permitted::containsKey).map(permitted::get).forEach(requires::add);
         return List.copyOf(readers);

@@ -2,7 +2,6 @@ package health.countersign.member.submit;
 
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.card.RestrictionCheck;
@@ -24,9 +23,6 @@ record SubmissionRestrictionGuard(LocalMember self, Epoch epoch, SqlSession sess
      * @throws ProblemException if the change is not allowed
      */
     void require(Header header, Submission submission) {
-        if (!epoch.allows(ProtocolFeature.RESTRICTIONS)) {
-            return;
-        }
         if (!RestrictedEntryAccess.touchesOnlyOwnEntries(session, header)) {
             throw new ProblemException(
                     409,
@@ -53,13 +49,10 @@ record SubmissionRestrictionGuard(LocalMember self, Epoch epoch, SqlSession sess
         return switch (violation) {
             case HANDOVER_PENDING -> DependencyPendingException.removalOfExcludedParty();
             case PAUSED ->
-                paused("The card accepts no new entries"
-                        + (epoch.allowsSettlementsWhilePaused()
-                                ? ", except the responses and payments for this organization's earlier claims"
-                                : "")
-                        + ". Either the patient has opted out of sharing, or too few parties remain to countersign"
-                        + " without the excluded organizations. Send the change again after the restriction has ended"
-                        + " or a replacement party has been added.");
+                paused("The card accepts no new entries, except the responses and payments for this organization's"
+                        + " earlier claims. Either the patient has opted out of sharing, or too few parties remain to"
+                        + " countersign without the excluded organizations. Send the change again after the restriction"
+                        + " has ended or a replacement party has been added.");
             case HANDOVER ->
                 violated("The new parties include an organization with which the patient does not share this card.");
             case READER ->

@@ -41,6 +41,7 @@ public final class Submitter {
     private final EventLog log;
     private final ChangeUpdateNotifier waiters;
     private final AdmissionController admission;
+    private final WriteGate gate;
     private final Set<ChangeId> unconfirmed = new LinkedHashSet<>();
 
     /** @param ledgerNanos supplies the ledger's recent latency per batch, in nanoseconds */
@@ -57,7 +58,12 @@ public final class Submitter {
         this.log = log;
         this.waiters = waiters;
         this.admission = new AdmissionController(System::nanoTime, ledgerNanos);
+        this.gate = new WriteGate(vertx, signer.self(), store);
         waiters.onDecided(admission::onDecided);
+    }
+
+    public WriteGate gate() {
+        return gate;
     }
 
     /** Starts a periodic task that resends the proposals that Kafka has not acknowledged. */
@@ -251,6 +257,10 @@ public final class Submitter {
                 .onSuccess(signed -> {
                     List<OutboxRecord> records = signed.requested();
                     for (int i = 0; i < group.size(); i++) {
+                        if (group.get(i).section() == Section.CONSENT) {
+                            // The signer may have added derived Consents.
+                            continue;
+                        }
                         signer.self()
                                 .searchIndexCache()
                                 .prepareInBackground(

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class FileStoreScannerTest extends InMemoryConsortiumTestBase {
     @Test
     void corruptEscrowFileIsQueuedForAnotherDownload(Vertx vertx) throws IOException {
-        consortium.amend(members -> members);
         Content.Entry note = RestrictionFixtures.labeled("R", InMemoryConsortium.observation("note", "final"));
         ChangeId change = consortium
                 .proposeAndCommit("clinic", InMemoryConsortium.change(consortium.openCard(), note))

@@ -6,6 +6,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.CallerRole;
 import health.countersign.store.audit.AuditActor;
 import health.countersign.store.audit.AuditLogTable.AccessEvent;
 import health.countersign.store.ledger.PartialCardTable;
@@ -23,8 +24,14 @@ class AuditEntryReadPolicyTest extends InMemoryConsortiumTestBase {
     private static final Set<String> PATIENT_SCOPES = Set.of("patient/*.read");
     private static final Caller STAFF = new Caller(OWN, Set.of("cards:read"), "nurse", Instant.EPOCH);
     private static final Caller PATIENT = new Caller(OWN, PATIENT_SCOPES, "anna", Optional.of("p"), Instant.EPOCH);
-    private static final Caller GUARDIAN =
-            new Caller(OWN, PATIENT_SCOPES, "father", Optional.empty(), Optional.of(Set.of("p")), false, Instant.EPOCH);
+    private static final Caller GUARDIAN = new Caller(
+            OWN,
+            PATIENT_SCOPES,
+            "father",
+            Optional.empty(),
+            Optional.of(Set.of("p")),
+            CallerRole.GUARDIAN,
+            Instant.EPOCH);
 
     private final CardId card = CardId.random();
 

@@ -96,19 +96,7 @@ class RemoteAuditLogClientTest {
     }
 
     @Test
-    void dropsTheLogRequestsThatAnOlderServiceReportsAsReads() {
-        String reads = """
-                "reads":[{"at":2,"organization":"hospital-a","purpose":"PATRQT"},
-                {"at":1,"organization":"clinic","purpose":"PATRQT"}],"earlier":0""";
-
-        responseBody = "{" + reads + "}";
-        assertThat(ask(CLINIC).reads()).extracting(RedactedAccessRecord::at).containsExactly(1L);
-        responseBody = "{" + reads + ",\"marksLogRequests\":true}";
-        assertThat(ask(CLINIC).reads()).hasSize(2);
-    }
-
-    @Test
-    void failsIfOlderServiceLacksEndpoint() {
+    void failsIfTheServiceDoesNotKnowTheCard() {
         status = 404;
         responseBody = "{\"code\":\"not-found\"}";
 

@@ -34,7 +34,6 @@ class CardAccessTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void openCardWithAFile() {
-        consortium.amend(members -> members);
         Parties parties = Parties.of(
                 Stream.of(AUTHOR, PARTY, "insurer").map(OrganizationId::new).toList());
         consortium.write(AUTHOR, InMemoryConsortium.opening(card, parties, InMemoryConsortium.patient()));

@@ -5,20 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
-import health.countersign.domain.ContentReference;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.domain.Header;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewResponse;
-import health.countersign.member.InMemoryConsortium.MemberNode;
+import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.submit.Submission;
-import health.countersign.store.content.CompressedContentCodec;
 import health.countersign.store.content.Content;
-import health.countersign.store.content.SectionKeyContentCipher;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -28,49 +24,34 @@ class CompressedChangeTest extends InMemoryConsortiumTestBase {
     private static final String READER = "clinic";
 
     @Test
-    void nothingIsCompressedUntilTheFeatureIsEnabled() {
+    void onlyLargeChangesAreCompressed() {
         CardId card = consortium.openCard();
-        Submission before = largeChange(card, "before");
-        ProposalSubmitted plain = consortium.proposeAndCommit(AUTHOR, before);
-        consortium.amend(members -> members);
-        Submission after = largeChange(card, "after");
-        ProposalSubmitted compressed = consortium.proposeAndCommit(AUTHOR, after);
+        Submission small = InMemoryConsortium.change(card, InMemoryConsortium.observation("o", "final"));
+        ProposalSubmitted plain = consortium.proposeAndCommit(AUTHOR, small);
+        Submission large = largeChange(card, "large");
+        ProposalSubmitted compressed = consortium.proposeAndCommit(AUTHOR, large);
 
         assertThat(compressed.ciphertext().length())
-                .isLessThan(plain.ciphertext().length() / 5);
+                .isLessThan(bodies(large).stream().mapToInt(Bytes::length).sum() / 5);
         for (String organization : List.of(AUTHOR, READER)) {
-            assertThat(column(organization, plain)).isEqualTo(bodies(before));
-            assertThat(column(organization, compressed)).doesNotContainAnyElementsOf(bodies(after));
+            assertThat(column(organization, plain)).isEqualTo(bodies(small));
+            assertThat(column(organization, compressed)).doesNotContainAnyElementsOf(bodies(large));
             assertThat(consortium
                             .member(organization)
                             .<List<EntryTable.EntryVersion>>read(session -> new EntryTable(session)
                                     .of(compressed.proposal().id())))
                     .extracting(EntryTable.EntryVersion::body)
-                    .isEqualTo(bodies(after));
+                    .isEqualTo(bodies(large));
         }
     }
 
     @Test
     void reviewersRefuseCompressedContentWithoutTheFeature() {
-        MemberNode author = consortium.member(AUTHOR);
-        ProposalSubmitted honest = author.sign(largeChange(consortium.openCard(), "o"));
-        Header header = honest.proposal().header();
-        ContentDecryptionResult.Opened opened =
-                author.write(session -> new ChangeContentDecryptor(author.self(), session)
-                        .read(header, Optional.of(honest.ciphertext()))
-                        .opened()
-                        .orElseThrow());
-        Bytes ciphertext = SectionKeyContentCipher.encrypt(
-                opened.keys().contentKey(Optional.empty()),
-                header,
-                CompressedContentCodec.STANDARD.encode(opened.content()).orElseThrow());
-        Map<String, Object> fields = header.withContent(new ContentReference(
-                        ciphertext.digest(), header.content().key()))
-                .tree();
+        consortium.disableFeatures(ProtocolFeature.COMPRESSION);
+        consortium.signRegardless();
+        ProposalSubmitted compressed = consortium.member(AUTHOR).sign(largeChange(consortium.openCard(), "o"));
 
-        Optional<ReviewResponse> response = consortium
-                .member(READER)
-                .receive(author.resign(new ProposalSubmitted(honest.proposal(), ciphertext, honest.wraps()), fields));
+        Optional<ReviewResponse> response = consortium.member(READER).receive(compressed);
 
         assertThat(((ReviewResponse.Refusal) response.orElseThrow()).reasons())
                 .containsExactly(MandatoryRefusalReason.CONTENT_UNREADABLE.finding());
@@ -78,7 +59,6 @@ class CompressedChangeTest extends InMemoryConsortiumTestBase {
 
     @Test
     void readerThatSeesTheCommitFirstStoresAndIndexesTheEntries() {
-        consortium.amend(members -> members);
         CardId card = consortium.openCard();
         Submission submission = largeChange(card, "o");
         ProposalSubmitted change = consortium.member(AUTHOR).sign(submission);

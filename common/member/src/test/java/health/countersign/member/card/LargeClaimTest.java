@@ -2,13 +2,10 @@ package health.countersign.member.card;
 
 import static health.countersign.member.InMemoryConsortium.change;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
-import health.countersign.domain.ContentReference;
 import health.countersign.domain.DisclosableField;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
@@ -27,9 +24,7 @@ import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.MemberReferenceResolver;
 import health.countersign.rules.resource.RequiredCitationFinder;
-import health.countersign.store.content.CompressedContentCodec;
 import health.countersign.store.content.Content;
-import health.countersign.store.content.SectionKeyContentCipher;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +55,6 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
 
     @Test
     void largestClaimIsApprovedAndReadableWithAllCitations() {
-        consortium.amend(members -> members);
         recordStay();
         Submission claim = claim(MAX_PROCEDURES, CONDITIONS);
 
@@ -78,23 +72,7 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
     }
 
     @Test
-    void errorNamesTheFeatureUntilItIsEnabled() {
-        consortium.enableFeaturesExcept(ProtocolFeature.LARGE_CLAIMS);
-        recordStay();
-        Submission claim = claim(150, 0);
-
-        Problem problem = problemOf(claim);
-        consortium.amend(members -> members);
-
-        assertThat(problem.status()).isEqualTo(413);
-        assertThat(problem.code()).isEqualTo("too-large");
-        assertThat(problem.detail()).contains("151 citations", "enable the protocol feature 'large-claims'");
-        assertThat(consortium.write(OFFICE, claim).get(INSURER)).isInstanceOf(ReviewResponse.Approval.class);
-    }
-
-    @Test
-    void provenanceOfAWholeLongRecordFitsOnlyWithTheFeature() {
-        consortium.enableFeaturesExcept(ProtocolFeature.LARGE_CLAIMS);
+    void provenanceOfAWholeLongRecordFits() {
         card = consortium.openCard();
         String targets = Stream.generate(
                         () -> "{'reference':'https://lab.example/fhir/Observation/%s'}".formatted(UUID.randomUUID()))
@@ -108,16 +86,13 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
                         "'recorded':'2026-02-01T00:00:00Z','agent':[{'who':{'display':'Lab'}}],'target':[" + targets
                                 + "]"));
 
-        assertThatThrownBy(() -> hospital.sign(provenance)).cause().hasMessageContaining("too-large");
-        consortium.amend(members -> members);
         consortium.proposeAndCommit("hospital-a", provenance);
 
         assertThat(consortium.member("clinic").names(card)).contains("Provenance/all");
     }
 
     @Test
-    void errorsNameTheLimitsThatRemainWithTheFeature() {
-        consortium.amend(members -> members);
+    void errorsNameTheLimits() {
         recordStay();
 
         Problem tooManyServices = problemOf(claim(MAX_PROCEDURES + 1, 0));
@@ -127,18 +102,16 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
         assertThat(tooManyServices.status()).isEqualTo(422);
         assertThat(tooManyServices.detail()).contains("modifies 257", "split a claim that bills more than 254");
         assertThat(tooManyCitations.status()).isEqualTo(413);
-        assertThat(tooManyCitations.detail())
-                .contains("906 citations", "fewer or smaller resources")
-                .doesNotContain("feature");
+        assertThat(tooManyCitations.detail()).contains("906 citations", "fewer or smaller resources");
     }
 
     @Test
     void contentAboveTheLimitOfItsEpochStaysUnreadableAfterTheFeatureIsEnabled() {
-        consortium.enableFeaturesExcept(ProtocolFeature.LARGE_CLAIMS);
         recordStay();
-        // This claim fits into a record uncompressed, but exceeds the limit for compressed content.
-        ProposalSubmitted honest = consortium.member(OFFICE).sign(claim(105, 0));
-        ProposalSubmitted early = compressAsLargeClaim(honest);
+        consortium.disableFeatures(ProtocolFeature.LARGE_CLAIMS);
+        consortium.signRegardless();
+        // This claim exceeds the limit for compressed content without the feature.
+        ProposalSubmitted early = consortium.member(OFFICE).sign(claim(105, 0));
 
         ReviewResponse response = consortium.member(INSURER).receive(early).orElseThrow();
         consortium.amend(members -> members);
@@ -147,21 +120,6 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
                 .containsExactly(MandatoryRefusalReason.CONTENT_UNREADABLE.finding());
         assertThat(read(INSURER, early))
                 .isEqualTo(new ContentDecryptionResult.Damaged(MandatoryRefusalReason.CONTENT_UNREADABLE));
-        assertThat(read(OFFICE, honest).opened()).isPresent();
-    }
-
-    private ProposalSubmitted compressAsLargeClaim(ProposalSubmitted honest) {
-        Header header = honest.proposal().header();
-        ContentDecryptionResult.Opened opened = read(OFFICE, honest).opened().orElseThrow();
-        Bytes ciphertext = SectionKeyContentCipher.encrypt(
-                opened.keys().contentKey(Optional.empty()),
-                header,
-                CompressedContentCodec.LARGE_CLAIMS.encode(opened.content()).orElseThrow());
-        Header changed = header.withContent(
-                new ContentReference(ciphertext.digest(), header.content().key()));
-        return consortium
-                .member(OFFICE)
-                .resign(new ProposalSubmitted(honest.proposal(), ciphertext, honest.wraps()), changed.tree());
     }
 
     private ContentDecryptionResult read(String organization, ProposalSubmitted change) {

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 
 /** Base class for tests of checks that need no file storage. The JSON of all methods uses single quotes. */
 abstract class CheckTestBase extends InMemoryConsortiumTestBase {
@@ -35,11 +34,6 @@ abstract class CheckTestBase extends InMemoryConsortiumTestBase {
     static final String B = "hospital-b";
     static final AttachmentReference FILE =
             new AttachmentReference(1, Digest.of(new byte[1]), Digest.of(new byte[2]), Bytes.random(32));
-
-    @BeforeEach
-    final void enableChecks() {
-        consortium.amend(members -> members);
-    }
 
     /** Returns a check whose lines each have the amount 10. */
     static CheckRequest request(String payee, String... lines) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.domain.CardId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.claim.ConfidentialCare;
@@ -34,29 +33,16 @@ class ClaimConfidentialityAssessorTest extends InMemoryConsortiumTestBase {
 
     @Test
     void unansweredQuestionMakesANewClaimConfidential() throws Exception {
-        consortium.amend(members -> members);
         writeRestrictedEntry();
 
         assertThat(isSignedAsConfidential(assess(Future.failedFuture("unavailable"), false)))
                 .isTrue();
         assertThat(isSignedAsConfidential(assess(Future.succeededFuture(Optional.empty()), false)))
                 .isTrue();
-    }
-
-    @Test
-    void unansweredQuestionDoesNotRefuseAClaimWithoutTheFeature() throws Exception {
-        consortium.enableFeaturesExcept(ProtocolFeature.CONFIDENTIAL_CLAIMS);
-        writeRestrictedEntry();
-
-        assertThat(isSignedAsConfidential(assess(Future.failedFuture("unavailable"), false)))
-                .isFalse();
-        assertThat(isSignedAsConfidential(assess(Future.succeededFuture(Optional.empty()), false)))
-                .isFalse();
     }
 
     @Test
     void checkOfACommittedClaimFailsSoThatItIsRepeated() {
-        consortium.amend(members -> members);
         writeRestrictedEntry();
 
         assertThatThrownBy(() -> assess(Future.failedFuture("unavailable"), true))

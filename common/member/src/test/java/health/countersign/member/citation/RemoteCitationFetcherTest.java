@@ -65,11 +65,14 @@ class RemoteCitationFetcherTest {
     }
 
     @Test
-    void asksAnEarlierReleaseForEachCitation() {
-        hospital.supportsBatches = false;
+    void refusedBatchIsNotRepeatedAsSingleRequests() {
+        hospital.refuses = true;
 
-        assertThat(ids(await(fetch(fetcher(), care(3))))).isEqualTo(ids(3));
-        assertThat(hospital.requests).containsExactly("POST", "GET", "GET", "GET");
+        assertThat(fetch(fetcher(), care(3))
+                        .transform(result -> Future.succeededFuture(result.failed()))
+                        .await())
+                .isTrue();
+        assertThat(hospital.requests).containsOnly("POST");
     }
 
     @Test
@@ -157,8 +160,8 @@ class RemoteCitationFetcherTest {
     }
 
     @Test
-    void earlierReleaseLeavesAClaimCheckUnanswered() {
-        hospital.supportsBatches = false;
+    void refusalLeavesAClaimCheckUnanswered() {
+        hospital.refuses = true;
         ClaimCheck check =
                 new ClaimCheck(List.of(new ClaimedFacts(List.of("Encounter/e1"), List.of(), List.of(), "")), false);
 

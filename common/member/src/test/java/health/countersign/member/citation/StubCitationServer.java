@@ -8,7 +8,6 @@ import health.countersign.domain.Citation;
 import health.countersign.domain.DisclosableField;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
@@ -26,7 +25,7 @@ final class StubCitationServer {
     /** The responses to the requests that {@link #hold} has selected. Running one sends it. */
     final List<Runnable> held = new CopyOnWriteArrayList<>();
 
-    volatile boolean supportsBatches = true;
+    volatile boolean refuses;
     volatile int maxResults = Integer.MAX_VALUE;
     volatile int missingStatus = 409;
     /** Selects the requests that get no response, by their number. The first request has the number 1. */
@@ -66,9 +65,7 @@ final class StubCitationServer {
             request.response()
                     .setStatusCode(visitStatus)
                     .end(Json.encode(new VisitSearchResult(visits, Optional.empty()).tree()));
-        } else if (request.method().equals(HttpMethod.GET)) {
-            request.response().end(Json.encode(citation(request.getParam("reference"))));
-        } else if (supportsBatches) {
+        } else if (!refuses) {
             List<Object> results = body.toJsonObject().getJsonArray("entries").stream()
                     .limit(maxResults)
                     .map(entry -> result(((JsonObject) entry).getString("reference")))

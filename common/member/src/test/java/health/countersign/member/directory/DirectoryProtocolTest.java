@@ -12,6 +12,7 @@ import health.countersign.domain.Amendment;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ContentReference;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
@@ -57,14 +58,8 @@ class DirectoryProtocolTest {
     }
 
     @Test
-    void directoriesAndEndpointsNeedTheFeature() {
+    void directoriesAndEndpointsAreApproved() {
         CardId card = consortium.openCard();
-        assertThatThrownBy(() -> consortium.member(OWNER).sign(change(DIRECTORY, DOCTOR)))
-                .hasMessageContaining("amendment-missing");
-        assertThatThrownBy(() -> consortium.member("clinic").sign(change(card, ENDPOINT)))
-                .hasMessageContaining("type-unsupported");
-
-        consortium.amend(members -> members);
 
         assertApproved(consortium.write("clinic", change(card, ENDPOINT)));
         assertApproved(consortium.write(OWNER, change(DIRECTORY, DOCTOR, ENDPOINT)));
@@ -72,7 +67,6 @@ class DirectoryProtocolTest {
 
     @Test
     void authorsAndReviewersRefuseMisuse() {
-        consortium.amend(members -> members);
         consortium.write(OWNER, change(DIRECTORY, DOCTOR));
         MemberNode owner = consortium.member(OWNER);
         MemberNode clinic = consortium.member("clinic");
@@ -98,7 +92,6 @@ class DirectoryProtocolTest {
 
     @Test
     void ownerSharesItsDirectoryOnceWithAMemberThatJoins() throws Exception {
-        consortium.amend(members -> members);
         consortium.write(OWNER, change(DIRECTORY, DOCTOR));
         assertThat(plannedHandover()).isEmpty();
         Organization hospice = consortium.newcomer("hospice");
@@ -118,21 +111,17 @@ class DirectoryProtocolTest {
     @Test
     void consentMayUseEitherSpellingOfTheMemberSystem() {
         consortium.amend(members -> members);
-        Amendment enabled = consortium.member(OWNER).self().epoch().amendment().orElseThrow();
-        Amendment released =
-                new Amendment(enabled.document(), Optional.empty(), List.of("consent"), List.of(), List.of());
+        Epoch enabled = consortium.member(OWNER).self().epoch();
+        Epoch released = enabled.next(
+                new Amendment(enabled.document(), Optional.empty(), List.of("consent"), List.of(), List.of()));
         JsonNode consent = InMemoryConsortium.consent("active", "clinic").resource();
         ((ObjectNode) consent.findValue("identifier")).put("system", "https://countersign.health/organization");
 
-        assertThat(PermittingConsent.of(consent, Optional.of(released))).isEmpty();
-        assertThat(PermittingConsent.of(consent, Optional.of(enabled))
-                        .orElseThrow()
-                        .readers())
+        assertThat(PermittingConsent.of(consent, released)).isEmpty();
+        assertThat(PermittingConsent.of(consent, enabled).orElseThrow().readers())
                 .containsExactly(new OrganizationId("clinic"));
         consent.withObject("/provision").put("type", "deny");
-        assertThat(RestrictingConsent.of(consent, Optional.of(enabled))
-                        .orElseThrow()
-                        .excluded())
+        assertThat(RestrictingConsent.of(consent, enabled).orElseThrow().excluded())
                 .containsExactly(new OrganizationId("clinic"));
     }
 

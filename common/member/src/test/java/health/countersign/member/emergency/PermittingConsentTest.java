@@ -7,16 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.consortium.keys.FoundingTerms;
-import health.countersign.domain.Amendment;
 import health.countersign.domain.CardId;
-import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.Epoch;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.MemberReferenceResolver;
 import health.countersign.rules.resource.PermittingConsent;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,22 +22,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PermittingConsentTest {
 
-    private static final Optional<Amendment> AMENDED = Optional.of(new Amendment(
-            FoundingTerms.localExample()
-                    .document(new LedgerConsortiumFixture("laptop")
-                            .consortium()
-                            .document()
-                            .organizations()),
-            Optional.empty(),
-            ProtocolFeature.supportedNames(),
-            List.of(),
-            List.of()));
+    private static final Epoch EPOCH = Epoch.first(FoundingTerms.localExample()
+            .document(new LedgerConsortiumFixture("laptop")
+                    .consortium()
+                    .document()
+                    .organizations()));
 
     @Test
-    void permitsNamedMemberOnlyAfterAmendment() {
-        assertThat(PermittingConsent.of(consent(""), AMENDED).orElseThrow().readers())
+    void permitsNamedMemberOnlyWithTheProtocolFeature() {
+        assertThat(PermittingConsent.of(consent(""), EPOCH).orElseThrow().readers())
                 .containsExactly(LedgerConsortiumFixture.CLINIC);
-        assertThat(PermittingConsent.of(consent(""), Optional.empty())).isEmpty();
+        assertThat(PermittingConsent.of(
+                        consent(""), Epoch.first(EPOCH.document().withFeatures(List.of()))))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -60,7 +55,7 @@ class PermittingConsentTest {
                 "'period':{'_end':{'id':'unknown'}},"
             })
     void doesNotEnforceConsentNarrowerThanWholeSections(String more) {
-        assertThat(PermittingConsent.of(consent(more), AMENDED)).isEmpty();
+        assertThat(PermittingConsent.of(consent(more), EPOCH)).isEmpty();
     }
 
     @ParameterizedTest
@@ -68,7 +63,7 @@ class PermittingConsentTest {
     void doesNotEnforceInactiveDenyingOrForeignConsent(String original, String replacement) {
         String text = consent("").toString().replace(original, replacement);
 
-        assertThat(PermittingConsent.of(FhirJsonCodec.read(text.getBytes(UTF_8)), AMENDED))
+        assertThat(PermittingConsent.of(FhirJsonCodec.read(text.getBytes(UTF_8)), EPOCH))
                 .isEmpty();
     }
 
@@ -80,7 +75,7 @@ class PermittingConsentTest {
         "2026-02-03T10:00:00+01:00,2026-02-03T09:00:00Z"
     })
     void aPeriodIncludesItsLastDay(String end, Instant expiry) {
-        PermittingConsent enforceableConsent = PermittingConsent.of(consent("'period':{'end':'" + end + "'},"), AMENDED)
+        PermittingConsent enforceableConsent = PermittingConsent.of(consent("'period':{'end':'" + end + "'},"), EPOCH)
                 .orElseThrow();
 
         assertThat(enforceableConsent.isInEffect(expiry.minusMillis(1))).isTrue();
@@ -106,7 +101,7 @@ class PermittingConsentTest {
                 "{'implicitRules':'urn:example:rules'}"
             })
     void doesNotEnforceConsentWithAnotherMeaning(String elements) {
-        assertThat(PermittingConsent.of(consentWith(elements), AMENDED)).isEmpty();
+        assertThat(PermittingConsent.of(consentWith(elements), EPOCH)).isEmpty();
     }
 
     @ParameterizedTest
@@ -118,7 +113,7 @@ class PermittingConsentTest {
                 "{'verification':[{'verified':true}]}"
             })
     void enforcesConsentWhoseElementsDoNotRestrictIt(String elements) {
-        assertThat(PermittingConsent.of(consentWith(elements), AMENDED)).isPresent();
+        assertThat(PermittingConsent.of(consentWith(elements), EPOCH)).isPresent();
     }
 
     @ParameterizedTest
@@ -128,7 +123,7 @@ class PermittingConsentTest {
         ((ObjectNode) consent.at("/provision/actor/0"))
                 .set("role", json("{'coding':[{'system':'HL7/v3-ParticipationType','code':'" + role + "'}]}"));
 
-        assertThat(PermittingConsent.of(consent, AMENDED).isPresent()).isEqualTo(enforced);
+        assertThat(PermittingConsent.of(consent, EPOCH).isPresent()).isEqualTo(enforced);
     }
 
     @Test
@@ -139,8 +134,8 @@ class PermittingConsentTest {
         JsonNode forOnePractitioner = consent("");
         ((ObjectNode) forOnePractitioner.at("/provision/actor/0/reference")).put("reference", "Practitioner/7");
 
-        assertThat(PermittingConsent.of(ofOneCustodian, AMENDED)).isEmpty();
-        assertThat(PermittingConsent.of(forOnePractitioner, AMENDED)).isEmpty();
+        assertThat(PermittingConsent.of(ofOneCustodian, EPOCH)).isEmpty();
+        assertThat(PermittingConsent.of(forOnePractitioner, EPOCH)).isEmpty();
     }
 
     @Test
@@ -151,7 +146,7 @@ class PermittingConsentTest {
                 .resources()
                 .get(0);
 
-        assertThat(PermittingConsent.of(consent, AMENDED).orElseThrow().isInEffect(now))
+        assertThat(PermittingConsent.of(consent, EPOCH).orElseThrow().isInEffect(now))
                 .isTrue();
     }
 

@@ -53,7 +53,6 @@ class AuditRedactionTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void openCard() {
-        consortium.amend(members -> members);
         card = consortium.openCard("hospital-a", InMemoryConsortium.entry("Patient", "source-3391", PATIENT));
     }
 

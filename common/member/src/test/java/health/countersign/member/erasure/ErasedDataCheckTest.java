@@ -36,7 +36,6 @@ class ErasedDataCheckTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void writeRecord() {
-        consortium.amend(members -> members);
         card = consortium.openCard("hospital-a", PATIENT);
         consortium.write("hospital-a", change(card, ASTHMA, GOUT, ECZEMA, DRUG));
     }

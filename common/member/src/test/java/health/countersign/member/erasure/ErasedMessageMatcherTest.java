@@ -30,7 +30,6 @@ class ErasedMessageMatcherTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void openCard() {
-        consortium.amend(members -> members);
         card = register("Anna", "R-4711");
     }
 

@@ -34,7 +34,6 @@ class ErasurePostgresIT {
         try (PostgresTestServer postgres = PostgresTestServer.start();
                 InMemoryConsortium consortium =
                         new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.fresh()))) {
-            consortium.amend(members -> members);
             CardId card = consortium.openCard();
             Organization lab = consortium.newcomer("lab");
             consortium.amend(members -> Stream.concat(members, Stream.of(lab)));
@@ -67,7 +66,6 @@ class ErasurePostgresIT {
         try (PostgresTestServer postgres = PostgresTestServer.start();
                 InMemoryConsortium consortium =
                         new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.fresh()))) {
-            consortium.amend(members -> members);
             MemberNode author = consortium.member("hospital-a");
             MemberNode reader = consortium.member("clinic");
             CardId card = CardId.random();

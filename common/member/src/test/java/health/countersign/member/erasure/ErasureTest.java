@@ -42,8 +42,6 @@ class ErasureTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void writeACard() throws Exception {
-
-        consortium.amend(members -> members);
         card = consortium.openCard();
         consortium.write(AUTHOR, change(card, observation(MARKER, "preliminary")));
         consortium.write(AUTHOR, change(card, observation(MARKER, "final")));

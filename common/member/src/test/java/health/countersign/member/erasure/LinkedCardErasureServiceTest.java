@@ -32,7 +32,6 @@ class LinkedCardErasureServiceTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void openFirstCard() {
-        consortium.amend(members -> members);
         first = open(WOMAN, "hospital-a", "hospital-b");
     }
 

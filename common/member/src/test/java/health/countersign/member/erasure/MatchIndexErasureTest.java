@@ -19,7 +19,6 @@ class MatchIndexErasureTest extends InMemoryConsortiumTestBase {
 
     @Test
     void erasureRemovesMatchKeysAndPairsFromEveryReadModel() {
-        consortium.amend(members -> members);
         CardId first = consortium.openCard("hospital-a", InMemoryConsortium.entry("Patient", "a", INES));
         List<Long> keysOfOneCard = count("match_keys");
         CardId second = consortium.openCard("hospital-b", InMemoryConsortium.entry("Patient", "b", INES));

@@ -61,7 +61,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,11 +92,6 @@ class OwnCopyErasureServiceTest extends InMemoryConsortiumTestBase {
 
     private ReadModelDatabaseSettings clinicSettings() {
         return ReadModelDatabaseSettings.sqlite(directory.resolve("clinic/view/view.db"), Durability.PROCESS);
-    }
-
-    @BeforeEach
-    void enableAllFeatures() {
-        consortium.amend(members -> members);
     }
 
     @Test

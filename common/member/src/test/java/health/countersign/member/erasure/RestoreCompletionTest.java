@@ -29,7 +29,6 @@ class RestoreCompletionTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void openCard() {
-        consortium.amend(members -> members);
         clinic = consortium.member("clinic");
         card = consortium.openCard();
         clinic.run(session -> new PendingRestore(session).begin(NOW, List.of(card)));

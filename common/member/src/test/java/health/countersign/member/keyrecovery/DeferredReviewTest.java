@@ -160,7 +160,6 @@ class DeferredReviewTest extends InMemoryConsortiumTestBase {
     }
 
     private ProposalSubmitted proposeHandover(boolean history) {
-        consortium.amend(members -> members);
         Parties before = Parties.of(List.of(new OrganizationId("clinic"), new OrganizationId(AUTHOR)));
         commitUnseen(InMemoryConsortium.opening(card, before, patient));
         commitUnseen(change(card, observation("old", "final")));

@@ -73,8 +73,6 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void openCardAndAddLaboratory() throws Exception {
-
-        consortium.amend(members -> members);
         Organization lab = consortium.newcomer(LAB);
         consortium.write(AUTHOR, InMemoryConsortium.opening(card));
         write(AUTHOR, "old");

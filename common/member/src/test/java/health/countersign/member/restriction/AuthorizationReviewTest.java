@@ -3,7 +3,6 @@ package health.countersign.member.restriction;
 import static health.countersign.member.InMemoryConsortium.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeRef;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
@@ -11,7 +10,6 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.fhir.authorization.PasExtension;
-import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.claim.SignedVersion;
 import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.rules.EntryOrigin;
@@ -123,10 +121,9 @@ class AuthorizationReviewTest extends EvidenceTestBase {
 
     @Test
     void rulesNeedTheProtocolFeature() {
-        consortium.enableFeaturesExcept(ProtocolFeature.AUTHORIZATION);
-        card = CardId.random();
-        write(A, InMemoryConsortium.opening(card, parties(MEMBERS), InMemoryConsortium.patient()));
-        write(A, request("q"));
+        openAndRequest();
+        consortium.disableFeatures(ProtocolFeature.AUTHORIZATION);
+        consortium.signRegardless();
 
         assertThat(remarks(sign(INSURER, decision("d", "A3", Instant.EPOCH)), NOW))
                 .isEmpty();

@@ -90,26 +90,22 @@ class BillingReportTest extends ClaimTestBase {
     }
 
     @Test
-    void insurerDoesNotGetAnotherPayersClaimThatItCanReadInLegacyMode() {
+    void insurerDoesNotGetAnotherPayersClaimThatItCanRead() {
         open(A, B, OFFICE, INSURER, SECOND);
-        consortium.useLegacyPrivacy(OFFICE);
-        write(OFFICE, InMemoryConsortium.change(card, bill("c1", INSURER), bill("c2", SECOND)));
+        writeForBothInsurers(InMemoryConsortium.change(card, bill("c1", INSURER), bill("c2", SECOND)));
 
         assertThat(member(SECOND).names(card)).contains("Claim/c1");
         assertThat(receivables(SECOND, card)).containsExactly("c2 submitted");
     }
 
     @Test
-    void insurersAccountsHaveNoEntriesOfAnotherPayerInLegacyMode() {
+    void insurersAccountsHaveNoEntriesOfAnotherPayer() {
         open(A, B, OFFICE, INSURER, SECOND);
-        consortium.useLegacyPrivacy(OFFICE);
         String number = "'identifier':[{'value':'same'}]";
-        write(
-                OFFICE,
-                InMemoryConsortium.change(
-                        card,
-                        entry("Claim", "c1", insurer(INSURER), TOTAL, number),
-                        entry("Claim", "c2", insurer(SECOND), TOTAL, number)));
+        writeForBothInsurers(InMemoryConsortium.change(
+                card,
+                entry("Claim", "c1", insurer(INSURER), TOTAL, number),
+                entry("Claim", "c2", insurer(SECOND), TOTAL, number)));
         write(INSURER, PAID);
 
         List<JsonNode> accounts =
@@ -129,7 +125,6 @@ class BillingReportTest extends ClaimTestBase {
     @Test
     void insurersPagesSkipACardThatHasOnlyAnotherPayersClaims() {
         open(A, B, OFFICE, INSURER, SECOND);
-        consortium.useLegacyPrivacy(OFFICE);
         write(OFFICE, bill("c1", INSURER));
 
         assertThat(query(

@@ -7,6 +7,7 @@ import health.countersign.domain.Role;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.keyrecovery.KeyExchangeFixture;
 import health.countersign.member.link.SamePatientDecisionPlanner;
+import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.MemberReferenceResolver;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.SamePatientDecision;
@@ -35,6 +36,19 @@ abstract class ClaimTestBase extends RestrictionTestBase {
                 .read(session -> new SamePatientDecisionPlanner(member(B).self(), session)
                         .decide(first, card, SamePatientDecision.SAME))
                 .forEach(change -> consortium.write(B, change));
+    }
+
+    /** Writes the office's claims while the consortium has only one insurer, so that both insurers can decrypt them. */
+    void writeForBothInsurers(Submission claims) {
+        setRoleOfSecondInsurer(Role.BILLING);
+        write(OFFICE, claims);
+        setRoleOfSecondInsurer(Role.INSURANCE);
+    }
+
+    private void setRoleOfSecondInsurer(Role role) {
+        consortium.amend(members -> members.map(member -> member.id().value().equals(SECOND)
+                ? new Organization(member.id(), SECOND, Set.of(role), member.keys())
+                : member));
     }
 
     @Override

@@ -3,7 +3,6 @@ package health.countersign.member.restriction;
 import static health.countersign.member.restriction.RestrictionFixtures.labeled;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
@@ -11,14 +10,10 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.citation.BillableVisitFinder;
 import health.countersign.member.citation.BillableVisitQuery;
 import health.countersign.member.citation.VisitSearchResult;
-import health.countersign.member.claim.ConfidentialCare;
-import health.countersign.member.submit.BilledCare;
-import health.countersign.member.submit.Submission;
 import health.countersign.store.ledger.ClaimCheckQueue;
 import io.vertx.core.MultiMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +23,8 @@ class ConfidentialClaimFeatureTest extends RestrictionTestBase {
 
     @BeforeEach
     void openWithoutFeature() {
-        consortium.enableFeaturesExcept(ProtocolFeature.CONFIDENTIAL_CLAIMS);
+        consortium.disableFeatures(ProtocolFeature.CONFIDENTIAL_CLAIMS);
+        consortium.signRegardless();
         card = consortium.openCard();
     }
 
@@ -52,28 +48,6 @@ class ConfidentialClaimFeatureTest extends RestrictionTestBase {
 
         assertThat(result.visits()).isEmpty();
         assertThat(result.withheld().orElseThrow()).contains("restricted", "confidential-claims");
-    }
-
-    @Test
-    void claimThatStatesARestrictedFactIsRefusedOnlyInStrictMode() {
-        ConfidentialCare care = new ConfidentialCare(Confidentiality.RESTRICTED, Set.of(), true);
-        Submission claim = update(OFFICE, ClaimTestBase.claim("c1", INSURER))
-                .withCare(new BilledCare(List.of(), Map.of("Claim/c1", care)));
-        assertRejected(OFFICE, claim, "amendment-missing");
-
-        consortium.useLegacyPrivacy(OFFICE);
-        assertThat(member(OFFICE).sign(claim).proposal().header().audience()).isEmpty();
-    }
-
-    @Test
-    void sharedClaimCanBeVoidedAfterItsCareIsLabeled() {
-        write(OFFICE, ClaimTestBase.claim("c1", INSURER));
-        ConfidentialCare care = new ConfidentialCare(Confidentiality.RESTRICTED, Set.of(), true);
-
-        write(
-                OFFICE,
-                update(OFFICE, ClaimTestBase.entry("Claim", "c1", "'status':'cancelled'"))
-                        .withCare(new BilledCare(List.of(), Map.of("Claim/c1", care))));
     }
 
     @Test

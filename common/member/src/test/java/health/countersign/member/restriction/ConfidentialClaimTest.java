@@ -160,6 +160,22 @@ class ConfidentialClaimTest extends ClaimTestBase {
     }
 
     @Test
+    void labeledChargeOfTheOfficeIsReadByTheOnlyHospitalThatWroteToTheCard() {
+        open(A, B, OFFICE, INSURER);
+
+        assertThat(readers(write(OFFICE, labeled("R", charge("'code':{'text':'x'}")))))
+                .containsExactly(A, OFFICE);
+    }
+
+    @Test
+    void labeledChargeOfTheOfficeIsRejectedIfEitherHospitalMayHaveTreated() {
+        open(A, B, OFFICE, INSURER);
+        write(B, entry("Encounter", "e1", "'status':'finished','subject':{'reference':'Patient/p1'}"));
+
+        assertRejected(OFFICE, marked(OFFICE, charge("'code':{'text':'x'}"), true), "policy-unsatisfiable");
+    }
+
+    @Test
     void doubtfulChargeWithoutABillingOfficeIsApprovedByTheAuthorOfTheRestrictedEntries() {
         open(A, B, CLINIC, INSURER);
         writeRestrictedDiagnosis(ICD, "F11.20");

@@ -19,7 +19,6 @@ class ConfidentialitySplitterTest extends InMemoryConsortiumTestBase {
 
     @Test
     void sharedPartPrecedesTheRestrictedPartThatRefersToItAndHasNoReason() {
-        consortium.amend(members -> members);
         CardId card = consortium.openCard();
         Content.Entry restricted = LabelInheritance.label(
                 InMemoryConsortium.entry(

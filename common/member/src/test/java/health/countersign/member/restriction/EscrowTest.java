@@ -344,7 +344,6 @@ class EscrowTest extends RestrictionTestBase {
     }
 
     private void openCard(String... parties) {
-        consortium.amend(members -> members);
         card = CardId.random();
         commit(InMemoryConsortium.opening(card, parties(parties), InMemoryConsortium.patient()));
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.report.CardJsonRenderer;
@@ -74,10 +73,9 @@ class OwnFinancialRecordTest extends BillingTestBase {
     }
 
     @Test
-    void insurerKeepsNoClaimOfAnotherPayerThatItCouldReadInLegacyMode() {
+    void insurerKeepsNoClaimOfAnotherPayerThatItCouldRead() {
         open(A, B, OFFICE, INSURER, SECOND);
-        consortium.useLegacyPrivacy(OFFICE);
-        write(OFFICE, InMemoryConsortium.change(card, bill("c1", INSURER), bill("c2", SECOND)));
+        writeForBothInsurers(InMemoryConsortium.change(card, bill("c1", INSURER), bill("c2", SECOND)));
 
         write(A, RestrictionFixtures.optOut("active"));
 
@@ -97,25 +95,6 @@ class OwnFinancialRecordTest extends BillingTestBase {
         write(A, RestrictionFixtures.optOut("active"));
 
         assertThat(claimStates(OFFICE)).containsExactly("c1 paid");
-    }
-
-    @Test
-    void openClaimIsFlaggedWhileItsPaymentCannotBeRecorded() {
-        billAndPayVisit();
-        consortium.enableFeaturesExcept(ProtocolFeature.CHECKS);
-        commit(OFFICE, bill("c2", INSURER));
-
-        write(A, RestrictionFixtures.optOut("active"));
-
-        assertRejected(INSURER, update(INSURER, response("c2", 100)), "sharing-paused");
-        assertThat(claimStates(OFFICE)).containsExactly("c1 paid", "c2 submitted incomplete");
-        assertThat(this.<List<String>>query(
-                        OFFICE, report -> report.accounts(card).findValuesAsText("incomplete")))
-                .containsExactly("false", "true");
-
-        write(A, RestrictionFixtures.optOut("inactive"));
-
-        assertThat(claimStates(OFFICE)).containsExactly("c1 paid", "c2 submitted");
     }
 
     @Test

@@ -124,12 +124,11 @@ class PayerSelectionTest extends ClaimTestBase {
     }
 
     @Test
-    void misspelledMemberIsRejectedInBothPrivacyModes() {
+    void misspelledMemberIsRejected() {
         open(A, B, OFFICE, INSURER);
         write(INSURER, entry("Coverage", "plan", ACTIVE));
         String mapped =
                 "'insurer':{'extension':[{'url':'%smember','valueString':'secnd'}]}".formatted(X12Extension.BASE);
-        consortium.useLegacyPrivacy(A);
 
         for (String author : List.of(OFFICE, A)) {
             assertRejected(author, update(author, claim("c1", "secnd")), "payer-unknown");
@@ -159,25 +158,6 @@ class PayerSelectionTest extends ClaimTestBase {
                 InMemoryConsortium.change(card, aboutClaim("ClaimResponse"), entry("Coverage", "plan", ACTIVE));
 
         assertRejected(INSURER, both, "payers-mixed");
-        consortium.useLegacyPrivacy(INSURER);
-        assertThat(insurersReading(write(INSURER, both))).containsExactly(INSURER, SECOND);
-    }
-
-    @Test
-    void legacyModeSharesOnlyTheChangesThatHaveNoSinglePayer() {
-        open(A, B, OFFICE, INSURER, SECOND);
-        consortium.useLegacyPrivacy(OFFICE);
-
-        assertThat(insurersReading(write(OFFICE, claim("c1", INSURER)))).containsExactly(INSURER);
-        assertThat(insurersReading(write(OFFICE, aboutClaim("PaymentNotice")))).containsExactly(INSURER);
-        assertThat(List.of(
-                        write(OFFICE, PAYMENT),
-                        write(OFFICE, entry("Claim", "c2", ACTIVE)),
-                        write(
-                                OFFICE,
-                                InMemoryConsortium.change(
-                                        card, entry("Claim", "c3", ACTIVE, insurer(INSURER)), claim("c4", SECOND)))))
-                .allMatch(change -> insurersReading(change).equals(List.of(INSURER, SECOND)));
     }
 
     private void replaceSecondInsurer() throws Exception {

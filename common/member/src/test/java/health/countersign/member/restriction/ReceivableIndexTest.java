@@ -182,7 +182,7 @@ class ReceivableIndexTest extends BillingTestBase {
     }
 
     @Test
-    void fillsTheIndexOfAnUpgradedStoreAndFollowsAReplicaOfAnEarlierRelease() {
+    void fillsTheIndexOfAnUpgradedStoreAndFindsEntriesThatWereStoredWithoutAMark() {
         open(A, B, OFFICE, INSURER);
         commit(OFFICE, bill("c1", INSURER));
         member(reader).run(session -> session.update("DELETE FROM stale_receivable_cards"));
@@ -193,6 +193,7 @@ class ReceivableIndexTest extends BillingTestBase {
         member(reader).run(session -> {
             session.update("DELETE FROM stale_receivable_cards");
             session.update("UPDATE resources SET tracked = 0 WHERE type = 'ClaimResponse'");
+            new StaleReceivableTable(session).markUntrackedChanges();
         });
         checkBeforeAndAfterRefresh();
         assertThat(indexed("denied", "", "", Optional.empty())).containsExactly(card);

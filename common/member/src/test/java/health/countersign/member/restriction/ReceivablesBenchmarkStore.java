@@ -50,7 +50,6 @@ final class ReceivablesBenchmarkStore implements AutoCloseable {
                 id -> id.value().equals(OFFICE)
                         ? settings
                         : assertDoesNotThrow(() -> TestStoreFactory.empty(directory.resolve(id.value()))));
-        consortium.amend(members -> members);
         office = consortium.member(OFFICE);
     }
 

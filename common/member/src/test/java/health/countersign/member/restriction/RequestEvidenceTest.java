@@ -10,13 +10,11 @@ import health.countersign.domain.Digest;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.evidence.RequestEvidenceFinder;
 import health.countersign.member.evidence.RequestEvidenceService;
 import health.countersign.member.submit.Submission;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.MissingContentTable;
@@ -31,18 +29,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that only the requester and the payer have the evidence of a prior authorization, and that both have it. */
 @Tag("campaign")
 class RequestEvidenceTest extends EvidenceTestBase {
     @ParameterizedTest
-    @CsvSource({"hospital-a, STRICT", "billing-office, LEGACY"})
-    void onlyRequesterAndPayerDecryptTheEvidenceAndASecondInsurerDecryptsNothing(String requester, PrivacyMode mode) {
+    @CsvSource({"hospital-a", "billing-office"})
+    void onlyRequesterAndPayerDecryptTheEvidenceAndASecondInsurerDecryptsNothing(String requester) {
         open(A, B, OFFICE, INSURER, SECOND);
-        if (mode == PrivacyMode.LEGACY) {
-            consortium.useLegacyPrivacy(requester);
-        }
 
         List<ProposalSubmitted> group = submitRequest(requester, request("q1"));
         ProposalSubmitted decision = write(INSURER, decision("q1"));
@@ -120,16 +114,6 @@ class RequestEvidenceTest extends EvidenceTestBase {
         open(A, B, OFFICE, INSURER);
         consortium.amendPolicy(Section.BILLING, "any(role:medical)");
         assertThatThrownBy(() -> signRequest(A, request("q1"))).hasMessageContaining("require the payer's approval");
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"RESTRICTIONS", "CONFIDENTIAL_CLAIMS"})
-    void legacyModeDoesNotShareEvidenceThatItCannotProtect(ProtocolFeature missing) {
-        open(A, B, OFFICE, INSURER);
-        consortium.enableFeaturesExcept(missing);
-        consortium.useLegacyPrivacy(A);
-
-        assertThatThrownBy(() -> signRequest(A, request("q1"))).hasMessageContaining("'" + missing.wire() + "'");
     }
 
     @Test

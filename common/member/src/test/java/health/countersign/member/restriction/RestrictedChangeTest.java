@@ -10,21 +10,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.ChangeRef;
-import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.ReviewScope;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.card.RestrictionCheck;
 import health.countersign.member.reviewer.ProposalIntegrityProbe;
-import health.countersign.member.submit.ProposalSigner;
-import health.countersign.member.submit.SecurityLabelPolicy;
-import health.countersign.member.submit.Submission;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
@@ -250,27 +244,11 @@ class RestrictedChangeTest extends RestrictionTestBase {
     }
 
     @Test
-    void strictModeRejectsLabelsThatItCannotEnforce() {
+    void rejectsLabelsThatItCannotEnforce() {
         card = consortium.openCard();
-        assertRejected(A, update(A, NOTE), "amendment-missing");
 
-        consortium.amend(members -> members);
         assertRejected(A, update(A, labeled("R", InMemoryConsortium.patient())), "label-not-enforceable");
         assertRejected(A, InMemoryConsortium.change(card, NOTE, observation("o1", "final")), "labels-mixed");
-    }
-
-    @Test
-    void legacyModeAcceptsThoseLabels() {
-        card = consortium.openCard();
-        assertThat(legacyAudience(update(A, NOTE))).isEmpty();
-
-        consortium.amend(members -> members);
-        assertThat(legacyAudience(update(A, labeled("R", InMemoryConsortium.patient()))))
-                .isEmpty();
-        assertThat(legacyAudience(InMemoryConsortium.change(
-                        card, labeled("V", observation("o1", "final")), observation("o2", "final"))))
-                .map(RestrictedAudience::level)
-                .contains(Confidentiality.VERY_RESTRICTED);
     }
 
     @Test
@@ -287,22 +265,6 @@ class RestrictedChangeTest extends RestrictionTestBase {
         assertThat(again)
                 .singleElement()
                 .matches(change -> change.proposal().header().isWithheldFrom(new OrganizationId(B)));
-    }
-
-    private Optional<RestrictedAudience> legacyAudience(Submission submission) {
-        ProposalSigner strict = member(A).signer();
-        ProposalSigner legacy = new ProposalSigner(
-                strict.self(),
-                strict.resources(),
-                new SecurityLabelPolicy(strict.labels().rules(), PrivacyMode.LEGACY),
-                strict.clock(),
-                strict.logClock());
-        return InMemoryConsortium.MemberNode.decode(member(A)
-                        .write(session ->
-                                legacy.sign(session, List.of(submission), true).get(0)))
-                .proposal()
-                .header()
-                .audience();
     }
 
     private boolean isWithheld(String organization) {

@@ -10,6 +10,7 @@ import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.LedgerTransactionPosition;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.member.InMemoryConsortium.MemberNode;
+import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.MemberReferenceResolver;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.content.Content;
@@ -91,5 +92,25 @@ public final class RestrictionFixtures {
             }
             node.self().loadEpochs(session);
         });
+    }
+
+    /**
+     * Returns a submission that stores the given entries, but gets the readers of the original ones. Release 0.5.0
+     * could write such changes, whose readers do not match their security labels.
+     */
+    public static Submission withStoredEntries(Submission original, Content.Entry... stored) {
+        return new Submission(
+                original.card(),
+                original.opens(),
+                original.section(),
+                original.reason(),
+                List.of(stored),
+                original.resources(),
+                original.facts(),
+                original.care(),
+                original.bases(),
+                original.requires(),
+                original.deadline(),
+                original.handover());
     }
 }

@@ -48,9 +48,8 @@ abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
 
     CardId card;
 
-    /** Enables all protocol features, and creates the card. */
+    /** Creates the card. */
     void open(String... parties) {
-        consortium.amend(members -> members);
         card = CardId.random();
         write(A, InMemoryConsortium.opening(card, parties(parties), InMemoryConsortium.patient()));
     }

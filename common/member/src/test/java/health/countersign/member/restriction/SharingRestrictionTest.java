@@ -9,6 +9,7 @@ import static health.countersign.member.restriction.RestrictionFixtures.optOut;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeRef;
 import health.countersign.domain.Event;
@@ -17,9 +18,11 @@ import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.erasure.LinkedCardErasureService;
+import health.countersign.member.submit.Submission;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.ledger.LockedCardFinder;
@@ -213,7 +216,6 @@ class SharingRestrictionTest extends RestrictionTestBase {
 
     @Test
     void secondCardOfThePatientMustNotIncludeAnExcludedOrganization() {
-        consortium.amend(members -> members);
         Content.Entry patient = InMemoryConsortium.entry("Patient", "p1", """
 "identifier":[{"system":"urn:oid:2.999.1","value":"4711"}],"birthDate":"1980-01-01",
 "name":[{"family":"Rivera","given":["Ana"]}]
@@ -295,13 +297,9 @@ class SharingRestrictionTest extends RestrictionTestBase {
     }
 
     @Test
-    void denialOfPartOfRecordRestrictsNothing() {
+    void denialOfSomethingOtherThanSharingRestrictsNothing() {
         open(A, B);
-        Stream.of(
-                        "\"purpose\":[{\"code\":\"HRESCH\"}]",
-                        "\"class\":[{\"code\":\"Observation\"}]",
-                        "\"actor\":[" + actor("not-a-member") + "]",
-                        "\"action\":[{\"coding\":[{\"code\":\"correct\"}]}]")
+        Stream.of("\"purpose\":[{\"code\":\"HRESCH\"}]", "\"action\":[{\"coding\":[{\"code\":\"correct\"}]}]")
                 .map(limit -> write(A, consent("partial", "active", "OPTOUT", "\"type\":\"deny\"," + limit)))
                 .forEach(change ->
                         assertThat(change.proposal().header().restrictions()).isEmpty());
@@ -310,8 +308,12 @@ class SharingRestrictionTest extends RestrictionTestBase {
     @Test
     void denialFromBeforeTheAmendmentIsPublishedAfterIt() {
         card = consortium.openCard();
-        assertThat(write(A, exclusion("active", B)).proposal().header().restrictions())
-                .isEmpty();
+        consortium.disableFeatures(ProtocolFeature.RESTRICTIONS);
+        consortium.signRegardless();
+        // Without the feature, the header listed no restriction, just as for a Consent that permits.
+        Submission unpublished = update(A, exclusion("active", B));
+        ((ObjectNode) unpublished.resources().get(0)).withObject("/provision").put("type", "permit");
+        assertThat(write(A, unpublished).proposal().header().restrictions()).isEmpty();
         consortium.amend(members -> members);
         assertThat(lock(B, NOW)).isEmpty();
 

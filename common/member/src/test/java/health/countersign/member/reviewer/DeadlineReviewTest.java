@@ -18,7 +18,6 @@ import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.SecurityLabelPolicy;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
 import health.countersign.store.proposal.ProposalTable;
@@ -87,7 +86,7 @@ class DeadlineReviewTest extends InMemoryConsortiumTestBase {
         ProposalSigner signer = new ProposalSigner(
                 node.self(),
                 new ParsedEntryCache(),
-                new SecurityLabelPolicy(RuleSet.of(RuleSettings.defaults()), PrivacyMode.STRICT),
+                new SecurityLabelPolicy(RuleSet.of(RuleSettings.defaults())),
                 InstantSource.fixed(localTime),
                 InstantSource.fixed(logTime));
         ChangeId change =

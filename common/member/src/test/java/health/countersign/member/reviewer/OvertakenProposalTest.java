@@ -37,9 +37,6 @@ class OvertakenProposalTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void openCard() throws Exception {
-
-        consortium.amend(members -> members);
-
         card = consortium.openCard();
         consortium.write("hospital-a", change(card, observation("first", "final")));
     }

@@ -40,7 +40,6 @@ class ProposalPreparerTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void openCard() {
-        consortium.amend(members -> members);
         card = consortium.openCard();
     }
 

@@ -16,7 +16,6 @@ import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewResponse.Refusal;
 import health.countersign.domain.ReviewScope;
-import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.InMemoryConsortium;
@@ -188,16 +187,11 @@ class ReviewerTest extends InMemoryConsortiumTestBase {
 
     @Test
     void refusesAuthorThatMayNotWriteSection() {
-        String policy = author.self()
-                .document()
-                .terms(Section.BILLING)
-                .orElseThrow()
-                .policy()
-                .text();
-        ProposalSubmitted forged = author.resign(
-                author.sign(change(card, observation("o1", "final"))), Map.of("section", "billing", "policy", policy));
+        ProposalSubmitted forged = consortium
+                .member("insurer")
+                .resign(author.sign(change(card, observation("o1", "final"))), Map.of("author", "insurer"));
 
-        assertThat(codes(consortium.member("insurer").receive(forged))).contains("author-not-entitled");
+        assertThat(codes(consortium.member("clinic").receive(forged))).contains("author-not-entitled");
     }
 
     @Test

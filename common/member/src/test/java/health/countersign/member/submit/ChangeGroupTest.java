@@ -32,9 +32,6 @@ class ChangeGroupTest extends InMemoryConsortiumTestBase {
 
     @BeforeEach
     void signAPatientWithAnObservation() throws Exception {
-
-        consortium.amend(members -> members);
-
         group = hospital.signGroup(InMemoryConsortium.opening(card), change(card, observation("o1", "final")));
     }
 

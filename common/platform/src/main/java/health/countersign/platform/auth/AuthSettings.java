@@ -5,6 +5,7 @@ import health.countersign.platform.settings.Default;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,17 +16,22 @@ import java.util.Set;
  * @param audience the required {@code aud} claim, which identifies this service or the APIs of its organization
  * @param issuers the trusted issuers, keyed by a name that the operator chooses
  * @param outbound how this service obtains its own tokens to call the services of other organizations
- * @param privacy whether a member service enforces the privacy rules that earlier releases did not have
+ * @param privacy {@code strict} or absent. It has no effect, but the settings files of release 0.5.0 contain it.
  * @param gateway the gateway to which a member service forwards requests about stored messages, with their tokens
  */
 public record AuthSettings(
         String audience,
         Map<String, Issuer> issuers,
         Optional<PeerServiceCallSettings> outbound,
-        @Default("legacy") PrivacyMode privacy,
+        Optional<String> privacy,
         GatewayLocation gateway) {
     public AuthSettings {
         issuers = Map.copyOf(issuers);
+        if (privacy.filter(mode -> !mode.equals("strict")).isPresent()) {
+            throw new IllegalArgumentException("must not set 'privacy' to anything but 'strict', because the mode"
+                    + " 'legacy' has been removed. Prepare your clients as described in"
+                    + " docs/how-to/upgrade.md#from-050, and then delete 'auth.privacy'");
+        }
         if (issuers.isEmpty()) {
             throw new IllegalArgumentException("must have at least one issuer under 'issuers'");
         }
@@ -38,13 +44,23 @@ public record AuthSettings(
     }
 
     /**
+     * Returns these settings with the local issuer limited to the program's own organization, unless its entry names
+     * organizations. The entry that release 0.5.0 generated names none.
+     */
+    public AuthSettings withDefaultOrganization(OrganizationId own) {
+        Map<String, Issuer> limited = new HashMap<>(issuers);
+        limited.replaceAll((name, issuer) -> issuer.withDefaultOrganization(own));
+        return new AuthSettings(audience, limited, outbound, privacy, gateway);
+    }
+
+    /**
      * A trusted token issuer and the location of its keys. Keys from any other location are not trusted.
      *
      * @param issuer the exact value of the {@code iss} claim in the issuer's tokens
      * @param jwks the file with the issuer's public keys (RFC 7517); an alternative to {@code jwksUri}
      * @param jwksUri the URL of the issuer's public keys ({@code jwks_uri} in OpenID Connect Discovery)
-     * @param organizations the organizations for which the issuer may issue tokens; empty for a local issuer that
-     *     serves all organizations
+     * @param organizations the organizations for which the issuer may issue tokens; an alternative to {@code
+     *     organization}
      * @param organization if set, every token from this issuer is attributed to this organization
      * @param organizationClaim the claim that names the organization; ignored if {@code organization} is set
      * @param audience the {@code aud} claim to require from this issuer instead of the service's default. Set it for
@@ -76,6 +92,11 @@ public record AuthSettings(
             requireKeyLocation(jwks, jwksUri);
             if (organization.isPresent() && !organizations.isEmpty()) {
                 throw new IllegalArgumentException("can have 'organization' or 'organizations', not both");
+            }
+            if (organization.isEmpty() && organizations.isEmpty() && !LocalTokenIssuer.USER_ISSUER.equals(issuer)) {
+                throw new IllegalArgumentException("must set 'organization' to the organization that this issuer's"
+                        + " tokens act for," + " or list under 'organizations' those that its tokens may name."
+                        + " See docs/how-to/upgrade.md#from-050");
             }
         }
 
@@ -110,8 +131,30 @@ public record AuthSettings(
             return organization.or(() -> organizations.stream().findFirst().filter(first -> organizations.size() == 1));
         }
 
+        /** Returns whether this entry names organizations. Only the local issuer's entry may omit them. */
+        public boolean namesOrganizations() {
+            return organization.isPresent() || !organizations.isEmpty();
+        }
+
         boolean mayIssueFor(OrganizationId organization) {
-            return organizations.isEmpty() || organizations.contains(organization);
+            return organizations.contains(organization);
+        }
+
+        private Issuer withDefaultOrganization(OrganizationId own) {
+            return namesOrganizations()
+                    ? this
+                    : new Issuer(
+                            issuer,
+                            jwks,
+                            jwksUri,
+                            Set.of(own),
+                            organization,
+                            organizationClaim,
+                            audience,
+                            maxLifetime,
+                            smart,
+                            scopeClaim,
+                            subjectClaim);
         }
     }
 }

@@ -157,7 +157,7 @@ public final class Authenticator {
     public static Optional<String> userPatient(String token) {
         UnverifiedJwt parsed = UnverifiedJwt.parse(token);
         return TokenUser.of(parsed)
-                .flatMap(TokenUser::patient)
+                .patient()
                 .filter(id -> parsed.guardianships().isEmpty());
     }
 
@@ -224,25 +224,29 @@ public final class Authenticator {
 
     private Caller caller(UnverifiedJwt token, OrganizationId organization, Optional<Issuer> issuer) {
         Instant now = clock.instant();
-        Optional<TokenUser> user = TokenUser.of(token);
         Optional<String> launchPatient = token.claim("patient");
         Set<String> scopes = token.scopes(issuer.flatMap(Issuer::scopeClaim));
+        CallerRole role = token.guardianships().isPresent()
+                ? CallerRole.GUARDIAN
+                : TokenUser.of(token).role(launchPatient, Caller.hasStaffScope(scopes));
         Optional<Set<String>> guardianOf = token.guardianships()
                 .map(all -> all.stream()
                         .filter(guardianship -> now.isBefore(guardianship.until()))
                         .map(Guardianship::patient)
                         .collect(Collectors.toSet()))
-                .or(() -> user.filter(named -> named.isGuardian(launchPatient, Caller.hasStaffScope(scopes)))
-                        .map(named -> launchPatient.map(Set::of).orElse(Set.of())));
-        return new Caller(
+                .or(() -> Optional.of(launchPatient.map(Set::of).orElse(Set.of())))
+                .filter(patients -> role == CallerRole.GUARDIAN);
+        Caller caller = new Caller(
                 organization,
                 scopes,
                 token.subject(issuer.flatMap(Issuer::subjectClaim)),
                 // In a guardian's token, the patient claim must not make the guardian a patient.
                 launchPatient.filter(id -> guardianOf.isEmpty()),
                 guardianOf,
-                user.filter(TokenUser::isStaff).isPresent(),
+                role,
                 now);
+        // SMART also grants user/ scopes to patients, but here those scopes would reach every patient's record.
+        return caller.isPatient() ? caller.asPatient(launchPatient.orElseThrow()) : caller;
     }
 
     /** Returns the time at which the token expires or the next of its guardianships ends, whichever is earlier. */

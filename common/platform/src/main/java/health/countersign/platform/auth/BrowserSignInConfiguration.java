@@ -16,8 +16,11 @@ public record BrowserSignInConfiguration(
     /**
      * Returns the OAuth sign-in configuration for this service's web pages. Returns empty if the pages are not
      * registered as an OAuth client with any token issuer. Users must then enter a token by hand.
+     *
+     * @param defaultScope the scopes that the page requests unless the operator names others
      */
-    public static Optional<BrowserSignInConfiguration> of(Optional<SmartConfiguration> configuration) {
+    public static Optional<BrowserSignInConfiguration> of(
+            Optional<SmartConfiguration> configuration, String defaultScope) {
         return configuration
                 .map(SmartConfiguration::smart)
                 .flatMap(smart -> smart.pageClient()
@@ -25,7 +28,7 @@ public record BrowserSignInConfiguration(
                                 smart.authorizationEndpoint().orElseThrow(),
                                 smart.tokenEndpoint(),
                                 client,
-                                scopeOf(smart),
+                                scopeOf(smart, smart.pageScope().orElse(defaultScope)),
                                 smart.endSessionEndpoint(),
                                 smart.pageIdleTimeout())));
     }
@@ -35,15 +38,9 @@ public record BrowserSignInConfiguration(
      * user's session at the identity provider. Ending that session requires an ID token, which is issued only with this
      * scope.
      */
-    private static String scopeOf(SmartSettings smart) {
-        boolean hasOpenId = List.of(smart.pageScope().split(" ", -1)).contains(OPENID);
-        return smart.endSessionEndpoint().isEmpty() || hasOpenId ? smart.pageScope() : OPENID + " " + smart.pageScope();
-    }
-
-    /** Returns a copy that requests one more scope. */
-    public BrowserSignInConfiguration withScope(String additional) {
-        return new BrowserSignInConfiguration(
-                authorize, token, client, scope + " " + additional, endSession, idleTimeout);
+    private static String scopeOf(SmartSettings smart, String scope) {
+        boolean hasOpenId = List.of(scope.split(" ", -1)).contains(OPENID);
+        return smart.endSessionEndpoint().isEmpty() || hasOpenId ? scope : OPENID + " " + scope;
     }
 
     public JsonObject toJson() {

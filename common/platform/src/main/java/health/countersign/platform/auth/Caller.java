@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  * @param subject the person or system within the organization
  * @param patient the id of the Patient to which the token's {@code patient/} scopes apply; empty for a guardian
  * @param guardianOf the ids of the Patients for whom a guardian may act now; absent if the caller is not a guardian
- * @param practitioner whether the token's {@code fhirUser} claim identifies the user as a member of staff
  * @param requestTime the time at which the request was authenticated. Every access decision for the request is made for
  *     this instant, so that a Consent cannot begin or end between two parts of one response.
  */
@@ -28,7 +27,7 @@ public record Caller(
         String subject,
         Optional<String> patient,
         Optional<Set<String>> guardianOf,
-        boolean practitioner,
+        CallerRole role,
         Instant requestTime) {
     private static final Pattern STAFF_SCOPE = Pattern.compile("cards:|audit:|user/|system/");
     private static final Map<String, Set<SmartScopeOperation>> CARD_SCOPES = Map.of(
@@ -41,15 +40,26 @@ public record Caller(
         if (patient.isPresent() && guardianOf.isPresent()) {
             throw new IllegalArgumentException("a caller cannot be both a patient and a guardian");
         }
+        if (guardianOf.isPresent() != (role == CallerRole.GUARDIAN)) {
+            throw new IllegalArgumentException("a caller must have guardianships if and only if it is a guardian");
+        }
     }
 
+    /** Creates a caller who is the given patient, or staff if there is no patient or there are staff scopes. */
     public Caller(
             OrganizationId organization,
             Set<String> scopes,
             String subject,
             Optional<String> patient,
             Instant requestTime) {
-        this(organization, scopes, subject, patient, Optional.empty(), false, requestTime);
+        this(
+                organization,
+                scopes,
+                subject,
+                patient,
+                Optional.empty(),
+                patient.isPresent() && !hasStaffScope(scopes) ? CallerRole.PATIENT : CallerRole.STAFF,
+                requestTime);
     }
 
     public Caller(OrganizationId organization, Set<String> scopes, String subject, Instant requestTime) {
@@ -58,22 +68,41 @@ public record Caller(
 
     /** Returns this caller as the sender of a later request with the same token. */
     public Caller at(Instant time) {
-        return new Caller(organization, scopes, subject, patient, guardianOf, practitioner, time);
+        return new Caller(organization, scopes, subject, patient, guardianOf, role, time);
     }
 
     /** Returns this caller as the given patient, with only its {@code patient/} scopes. */
     public Caller asPatient(String id) {
-        Set<String> own =
-                scopes.stream().filter(scope -> scope.startsWith("patient/")).collect(Collectors.toSet());
+        Set<String> own = scopes.stream().filter(Caller::isPatientScope).collect(Collectors.toSet());
         return new Caller(organization, own, subject, Optional.of(id), requestTime);
     }
 
-    /**
-     * Returns whether the token is a patient's own. A clinician's token can name a patient too, as the context in which
-     * an app was launched. Such a token is recognized by its staff scopes or by its {@code fhirUser} claim.
-     */
+    /** Returns whether the token is a patient's own, and not that of an app that someone else launched for her. */
     public boolean isPatient() {
-        return patient.isPresent() && !practitioner && !hasStaffScope(scopes);
+        return role == CallerRole.PATIENT;
+    }
+
+    public boolean isStaff() {
+        return role == CallerRole.STAFF;
+    }
+
+    /** Returns whether the token proves that its user is the patient or acts for her. */
+    public boolean isPatientOrGuardian() {
+        return isPatient() || isGuardian();
+    }
+
+    /** Returns whether the caller is or may be a guardian, from whom a patient can keep entries and decisions. */
+    public boolean hasGuardianLimits() {
+        return isGuardian() || role == CallerRole.UNIDENTIFIED;
+    }
+
+    /** Returns whether the token is meant for particular patients, even if it lacks the claim that names them. */
+    public boolean isForPatients() {
+        return isGuardian() || patient.isPresent() || scopes.stream().anyMatch(Caller::isPatientScope);
+    }
+
+    private static boolean isPatientScope(String scope) {
+        return scope.startsWith("patient/");
     }
 
     static boolean hasStaffScope(Set<String> scopes) {
@@ -93,10 +122,10 @@ public record Caller(
     /**
      * Returns whether the token grants the given scope. The scopes {@code cards:read} and {@code cards:write} also
      * count as granted if the token's SMART scopes give the equivalent access to all patients and all resource types. A
-     * guardian's token grants neither scope, because it acts only through its {@code patient/} scopes.
+     * caller with a guardian's limits has no such scope, because it acts only through its {@code patient/} scopes.
      */
     public boolean hasScope(String scope) {
-        return (!isGuardian() && scopes.contains(scope))
+        return (!hasGuardianLimits() && scopes.contains(scope))
                 || (CARD_SCOPES.containsKey(scope)
                         && CARD_SCOPES.get(scope).stream()
                                 .allMatch(

@@ -116,9 +116,11 @@ public final class CdsClientAuthenticator {
         require(token.time("iat").isPresent() && token.claim("jti").isPresent(), Reason.MALFORMED);
         token.requireCurrent(settings.urlOf(path), client.settings().maxLifetime(), clock.instant());
         Set<String> tenants = client.settings().tenants();
+        // An issuer that names a tenant serves several customers, so it is never trusted for all of them.
         require(
-                tenants.isEmpty()
-                        || token.claim("tenant").filter(tenants::contains).isPresent(),
+                token.claims().get("tenant") == null
+                        ? tenants.isEmpty()
+                        : token.claim("tenant").filter(tenants::contains).isPresent(),
                 Reason.ORGANIZATION);
         return client;
     }

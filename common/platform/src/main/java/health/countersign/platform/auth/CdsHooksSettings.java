@@ -44,7 +44,7 @@ public record CdsHooksSettings(Optional<URI> publicUrl, Map<String, Client> clie
      * @param jwks the file with the client's public keys; an alternative to {@code jwksUri}
      * @param jwksUri the URL of the client's public keys
      * @param scopes the scopes with which the client's users read. Scopes in a JWT are ignored.
-     * @param tenants the accepted values of the claim "tenant"; empty if the issuer serves only this organization
+     * @param tenants the accepted values of the claim "tenant"; if empty, a JWT must not have that claim
      * @param maxLifetime the maximum time between {@code iat} and {@code exp}
      */
     public record Client(

@@ -114,6 +114,7 @@ public final class LocalTokenIssuer {
     public String issueToPatient(String audience, OrganizationId organization, String patient, Set<String> scopes) {
         Map<String, Object> claims = new HashMap<>(claims(Set.of(audience), organization, patient, scopes));
         claims.put("patient", patient);
+        claims.put(TokenUser.CLAIM, userClaims.getOrDefault(TokenUser.CLAIM, "Patient/" + patient));
         return sign(claims);
     }
 

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param authorizationEndpoint the URL at which users sign in; absent if only systems obtain tokens
  * @param capabilities the issuer's SMART App Launch capabilities, such as {@code launch-standalone}
  * @param pageClient the client id under which the page is registered with the issuer as a public OAuth client
- * @param pageScope the scopes that the page requests
+ * @param pageScope the scopes that the page requests instead of its default scopes
  * @param endSessionEndpoint the URL at which the page ends the user's session with the issuer (OpenID Connect
  *     RP-Initiated Logout 1.0)
  * @param pageIdleTimeout how long the page may go without input before it signs the user out; zero for no limit
@@ -23,12 +23,9 @@ public record SmartSettings(
         Optional<URI> authorizationEndpoint,
         Set<String> capabilities,
         Optional<String> pageClient,
-        @Default(SmartSettings.DEFAULT_PAGE_SCOPE) String pageScope,
+        Optional<String> pageScope,
         Optional<URI> endSessionEndpoint,
         @Default("15m") Duration pageIdleTimeout) {
-    /** The scopes that the page requests unless the operator names others. */
-    public static final String DEFAULT_PAGE_SCOPE = "cards:read cards:write";
-
     public SmartSettings {
         capabilities = Set.copyOf(capabilities);
         if (pageClient.isPresent() && authorizationEndpoint.isEmpty()) {

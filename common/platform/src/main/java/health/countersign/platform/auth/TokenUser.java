@@ -16,30 +16,28 @@ record TokenUser(String type, String id) {
     private static final Pattern REFERENCE =
             Pattern.compile("(?:[^?#]*/)?([A-Z][A-Za-z]*)/([^/?#]+)(?:/_history/[^/?#]+)?/?(?:[?#].*)?");
 
-    private static final String CLAIM = "fhirUser";
+    static final String CLAIM = "fhirUser";
     private static final String PATIENT = "Patient";
-    private static final String PERSON = "Person";
     private static final Set<String> STAFF = Set.of("Practitioner", "PractitionerRole");
-    private static final Set<String> PRIVATE_PERSONS = Set.of(PATIENT, "RelatedPerson", PERSON);
+    private static final Set<String> PRIVATE_PERSONS = Set.of(PATIENT, "RelatedPerson", "Person");
     private static final TokenUser UNKNOWN = new TokenUser("", "");
 
-    /** Returns the user of a token, or empty if the token names none. */
-    static Optional<TokenUser> of(UnverifiedJwt token) {
+    /** Returns the user of a token, whose type is empty if the token names none. */
+    static TokenUser of(UnverifiedJwt token) {
         Object claim = token.claims().get(CLAIM);
         if (claim != null && !claim.equals("")) {
-            return Optional.of(token.singleValue(CLAIM).map(TokenUser::parse).orElse(UNKNOWN));
+            return token.singleValue(CLAIM).map(TokenUser::parse).orElse(UNKNOWN);
         }
         // Early versions of SMART name the user in "profile". Other issuers put the URL of a web page there.
-        return token.claim("profile").map(TokenUser::parse).filter(user -> PRIVATE_PERSONS.contains(user.type()));
+        return token.claim("profile")
+                .map(TokenUser::parse)
+                .filter(user -> PRIVATE_PERSONS.contains(user.type()))
+                .orElse(UNKNOWN);
     }
 
     private static TokenUser parse(String reference) {
         Matcher parts = REFERENCE.matcher(reference);
         return parts.matches() ? new TokenUser(parts.group(1), parts.group(2)) : UNKNOWN;
-    }
-
-    boolean isStaff() {
-        return STAFF.contains(type);
     }
 
     /** Returns the user's id if the user is a Patient. */
@@ -48,17 +46,20 @@ record TokenUser(String type, String id) {
     }
 
     /**
-     * Returns whether the user has the limits of a guardian. A Person can be a relative or a member of staff, and is
-     * taken for a relative only if the token names a patient. A user of any other type, such as the Device of a backend
-     * service, is a guardian only if the token would otherwise count as the patient's own.
+     * Returns the user's role. A Person can be a relative or a member of staff, and is taken for a relative. SMART puts
+     * {@code fhirUser} only in the ID token, so the absence of the claim does not make the user the patient.
      *
      * @param launchPatient the token's {@code patient} claim
      * @param hasStaffScope whether the token has a scope that is not limited to one patient
      */
-    boolean isGuardian(Optional<String> launchPatient, boolean hasStaffScope) {
-        if (!PRIVATE_PERSONS.contains(type)) {
-            return launchPatient.isPresent() && !isStaff() && !hasStaffScope;
+    CallerRole role(Optional<String> launchPatient, boolean hasStaffScope) {
+        if (PRIVATE_PERSONS.contains(type)) {
+            return launchPatient.isPresent() && patient().equals(launchPatient)
+                    ? CallerRole.PATIENT
+                    : CallerRole.GUARDIAN;
         }
-        return launchPatient.isPresent() ? !patient().equals(launchPatient) : !type.equals(PERSON);
+        return launchPatient.isEmpty() || STAFF.contains(type) || hasStaffScope
+                ? CallerRole.STAFF
+                : CallerRole.UNIDENTIFIED;
     }
 }

@@ -56,9 +56,11 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
     /**
      * The names of the JWT claims that can hold scopes, in order of preference. Only the first of these claims that a
      * token has is used. If the claims were combined, the user's roles could give an app more scopes than the app was
-     * granted.
+     * granted. For the same reason, {@code roles} counts only in a token without a user.
      */
     private static final List<String> SCOPE_CLAIMS = List.of("scope", "scp", "roles");
+
+    private static final List<String> PERSON_SCOPE_CLAIMS = List.of("scope", "scp");
 
     /**
      * The claims that can identify the caller. The alternatives to {@code sub} are needed because some providers omit
@@ -259,11 +261,12 @@ record UnverifiedJwt(JWSObject jws, Map<String, Object> claims) {
      * is one scope. List elements are not split, because a scope can be a role name that contains spaces.
      */
     Set<String> scopes(Optional<String> scopeClaim) {
-        Object value = scopeClaim.map(List::of).orElse(SCOPE_CLAIMS).stream()
-                .filter(claims::containsKey)
-                .findFirst()
-                .map(claims::get)
-                .orElse("");
+        Object value =
+                scopeClaim.map(List::of).orElseGet(() -> isForPerson() ? PERSON_SCOPE_CLAIMS : SCOPE_CLAIMS).stream()
+                        .filter(claims::containsKey)
+                        .findFirst()
+                        .map(claims::get)
+                        .orElse("");
         return strings(value instanceof String text ? List.of(text.split(" ", -1)) : value);
     }
 

@@ -17,8 +17,8 @@ public final class SubscriptionAccess {
     /** Fails with 403 unless the caller is a staff member or system of this organization, and has {@link #SCOPE}. */
     public static void requireSubscriber(Caller caller, OrganizationId self) {
         BearerAuthHandler.ownCaller(caller, self);
-        if (caller.isPatient() || caller.isGuardian()) {
-            throw Problems.forbidden("Patients and guardians cannot use subscriptions.");
+        if (!caller.isStaff()) {
+            throw Problems.forbidden("Only staff and systems can use subscriptions.");
         }
         if (!caller.hasScope(SCOPE)) {
             throw Problems.forbidden("The access token does not have the required scope " + SCOPE + ".");

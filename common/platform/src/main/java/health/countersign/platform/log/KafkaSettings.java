@@ -26,6 +26,7 @@ import org.apache.kafka.common.metrics.JmxReporter;
  * @param deliveryTimeout the time after which an unconfirmed append fails
  * @param client additional Kafka client properties, for transport and authentication only. They may include passwords,
  *     so none of them is ever printed.
+ * @param allowPlaintext whether brokers on other machines may be used without TLS
  */
 public record KafkaSettings(
         List<String> bootstrapServers,
@@ -36,7 +37,8 @@ public record KafkaSettings(
         @Default("25ms") Duration gather,
         @Default("1s") Duration commitInterval,
         @Default("30s") Duration deliveryTimeout,
-        Map<String, Secret> client) {
+        Map<String, Secret> client,
+        @Default("false") boolean allowPlaintext) {
     /**
      * The maximum size of a Kafka message, in bytes. It covers our largest record value, plus the key, the headers and
      * a safety margin. Brokers must be configured to accept messages of this size.
@@ -52,6 +54,10 @@ public record KafkaSettings(
     /** The maximum size of a fetch response from one broker, in bytes. This limit replaces Kafka's default of 50 MB. */
     public static final int BROKER_FETCH_BYTES = 2 * FETCH_BYTES;
 
+    /** The two ways to connect to a broker on another machine, for error messages. */
+    static final String PLAINTEXT_REMEDY = "Set 'security.protocol: SSL' and the certificates under 'kafka.client'."
+            + " On a network that you trust, set 'kafka.allow-plaintext: true' instead";
+
     private static final Set<String> TRANSPORT = Set.of("security", "ssl", "sasl", "client");
 
     public KafkaSettings {
@@ -65,9 +71,12 @@ public record KafkaSettings(
                     "must have only transport and authentication properties under 'client'. Their names"
                             + " match security.*, ssl.*, sasl.* or client.*");
         }
+        if (!allowPlaintext && !KafkaTransport.usesTls(client) && !KafkaTransport.areOnLoopback(bootstrapServers)) {
+            throw new IllegalArgumentException("must use TLS for brokers on other machines. " + PLAINTEXT_REMEDY);
+        }
     }
 
-    /** Returns default settings for these comma-separated broker addresses. */
+    /** Returns default settings for these comma-separated loopback addresses of brokers. */
     public static KafkaSettings at(String bootstrapServers) {
         return Settings.of(KafkaSettings.class, Map.of("bootstrap-servers", bootstrapServers));
     }
@@ -96,7 +105,8 @@ public record KafkaSettings(
                 gather,
                 commitInterval,
                 deliveryTimeout,
-                secret);
+                secret,
+                allowPlaintext);
     }
 
     /** Returns the configuration that all clients share. Other modules use it as the base for their own clients. */

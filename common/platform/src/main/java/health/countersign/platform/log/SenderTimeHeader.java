@@ -8,7 +8,7 @@ import org.apache.kafka.common.header.Headers;
 
 /**
  * Reads and writes the Kafka header that carries the sender's time in milliseconds since 1970. The header is needed
- * because brokers overwrite the producer's timestamp. Earlier Countersign versions neither write nor read it.
+ * because brokers overwrite the producer's timestamp. Records that releases before 0.3.0 wrote lack it.
  */
 public final class SenderTimeHeader {
     private static final String NAME = "sent";

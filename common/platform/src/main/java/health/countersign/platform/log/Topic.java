@@ -107,14 +107,6 @@ public enum Topic {
         return retention;
     }
 
-    /**
-     * Returns whether services can run without this topic. This is true only for {@link #KEYS}, which earlier versions
-     * did not have.
-     */
-    public boolean isOptional() {
-        return this == KEYS;
-    }
-
     /** Returns the event types that belong in this topic. */
     public Set<Class<? extends Event>> events() {
         return switch (this) {

@@ -1,5 +1,6 @@
 package health.countersign.platform.log;
 
+import health.countersign.network.Loopback;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Collection;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -33,7 +35,7 @@ public final class Topics {
     private static final Logger LOG = LoggerFactory.getLogger(Topics.class);
 
     private final KafkaAdmin admin;
-    private List<TopicSpec> plan;
+    private final List<TopicSpec> plan;
 
     private Topics(KafkaAdmin admin, List<TopicSpec> plan) {
         this.admin = admin;
@@ -47,12 +49,14 @@ public final class Topics {
      * warning about needed corrections.
      *
      * @return a future that fails with {@link IllegalStateException} if topics are misconfigured, or are missing and
-     *     cannot be created; the message names each topic and property
+     *     cannot be created, or if a broker needs TLS; the message names each topic and property, or the brokers
      */
     public static Future<Void> create(Vertx vertx, KafkaSettings settings, int lanes) {
         return KafkaAdmin.with(vertx, settings, admin -> {
                     Topics topics = new Topics(admin, TopicSpec.of(settings, lanes));
-                    return topics.createMissing().compose(v -> admin.retryWhileTopicIsNew(topics::check));
+                    return topics.checkTransport(settings)
+                            .compose(v -> topics.createMissing())
+                            .compose(v -> admin.retryWhileTopicIsNew(topics::check));
                 })
                 .recover(failure -> Future.failedFuture(KafkaAccessDenial.of(failure, settings)
                         .<Throwable>map(denial -> new IllegalStateException(denial.sentence(), failure))
@@ -91,6 +95,26 @@ public final class Topics {
                                 : Future.failedFuture(failure));
     }
 
+    /** A client uses the addresses that the brokers advertise, so a loopback bootstrap address proves nothing. */
+    private Future<Void> checkTransport(KafkaSettings settings) {
+        if (settings.allowPlaintext() || KafkaTransport.usesTls(settings.client())) {
+            return Future.succeededFuture();
+        }
+        return admin.call(kafka -> kafka.describeCluster().nodes()).compose(Topics::requireLoopback);
+    }
+
+    static Future<Void> requireLoopback(Collection<Node> brokers) {
+        List<String> remote = brokers.stream()
+                .map(Node::host)
+                .filter(host -> !Loopback.contains(host))
+                .toList();
+        return remote.isEmpty()
+                ? Future.succeededFuture()
+                : Future.failedFuture(new IllegalStateException(
+                        "Kafka has brokers on other machines (%s), and the connections do not use TLS. %s"
+                                .formatted(String.join(", ", remote), KafkaSettings.PLAINTEXT_REMEDY)));
+    }
+
     private Future<Void> createMissing() {
         return admin.call(kafka -> kafka.listTopics().names()).compose(existing -> {
             List<TopicSpec> missing = plan.stream()
@@ -108,22 +132,9 @@ public final class Topics {
                             .toList();
             return Future.all(created)
                     .<Void>mapEmpty()
-                    .recover(failure -> failure instanceof AuthorizationException
-                            ? without(missing)
-                            : Future.failedFuture(failure));
+                    .recover(failure -> Future.failedFuture(
+                            failure instanceof AuthorizationException ? forbidden(missing) : failure));
         });
-    }
-
-    /**
-     * Handles missing topics. A missing required topic causes a failure. A missing optional topic is only left out of
-     * further checks, because any feature that needs the topic reports the problem itself.
-     */
-    private Future<Void> without(List<TopicSpec> missing) {
-        if (!missing.stream().allMatch(topic -> topic.topic().isOptional())) {
-            return Future.failedFuture(forbidden(missing));
-        }
-        plan = plan.stream().filter(topic -> !missing.contains(topic)).toList();
-        return Future.succeededFuture();
     }
 
     private static IllegalStateException forbidden(List<TopicSpec> missing) {

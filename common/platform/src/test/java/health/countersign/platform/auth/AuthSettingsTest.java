@@ -64,8 +64,9 @@ class AuthSettingsTest {
 
     @Test
     void publishesOnlyScopesAndClientAuthenticationThatTheCapabilitiesImply() throws Exception {
-        AuthSettings settings = read("jwks: keys.json, smart: {token-endpoint: 'https://login.example/token', "
-                + "capabilities: [client-confidential-asymmetric, context-standalone-patient]}");
+        AuthSettings settings =
+                read("jwks: keys.json, organization: lab, smart: {token-endpoint: 'https://login.example/token', "
+                        + "capabilities: [client-confidential-asymmetric, context-standalone-patient]}");
 
         assertThat(SmartConfiguration.of(settings).orElseThrow().document())
                 .containsEntry("token_endpoint_auth_methods_supported", List.of("private_key_jwt"))
@@ -78,7 +79,8 @@ class AuthSettingsTest {
 
     @Test
     void omitsAuthorizationEndpointIfOnlySystemsGetTokens() throws Exception {
-        AuthSettings settings = read("jwks: keys.json, smart: {token-endpoint: 'https://login.example/token'}");
+        AuthSettings settings =
+                read("jwks: keys.json, organization: lab, smart: {token-endpoint: 'https://login.example/token'}");
 
         assertThat(SmartConfiguration.of(settings).orElseThrow().document())
                 .containsEntry("grant_types_supported", List.of("client_credentials"))
@@ -91,6 +93,8 @@ class AuthSettingsTest {
             jwks-uri: 'http://login.example/keys'                                   | must use https
             jwks-uri: 'http://localhost.login.example/keys'                         | must use https
             jwks-uri: 'file:///keys.json'                                           | must use https
+            jwks: keys.json                                                         | must set 'organization'
+            jwks: keys.json, organizations: []                                      | must set 'organization'
             jwks: keys.json, organization: lab, organizations: [lab]                | not both
             jwks: keys.json, smart: {authorization-endpoint: 'https://a.example'}   | is required but not set
             """)
@@ -100,6 +104,8 @@ class AuthSettingsTest {
 
     @Test
     void localhostIssuerNeedsNoTls() throws Exception {
-        assertThat(read("jwks-uri: 'http://localhost:8080/jwks'").issuers()).hasSize(1);
+        assertThat(read("jwks-uri: 'http://localhost:8080/jwks', organization: lab")
+                        .issuers())
+                .hasSize(1);
     }
 }

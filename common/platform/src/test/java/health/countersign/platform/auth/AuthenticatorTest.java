@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import health.countersign.platform.auth.TokenException.Reason;
+import health.countersign.platform.settings.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +75,22 @@ class AuthenticatorTest extends TokenFixture {
     @Test
     void anotherIssuerIsUnknownEvenWithAGoodSignature() {
         assertThat(refusal(signed(claims("iss", ISSUER + "/")))).isEqualTo(Reason.UNKNOWN_ISSUER);
+    }
+
+    /** Release 0.5.0 generated the local issuer's entry without organizations. */
+    @Test
+    void localIssuerWithoutOrganizationsActsOnlyForTheOwnOne() {
+        Map<String, Object> local = Map.of("issuer", LocalTokenIssuer.USER_ISSUER, "jwks", jwks.toString());
+        AuthSettings settings =
+                Settings.of(AuthSettings.class, Map.of("audience", AUDIENCE, "issuers", Map.of("local", local)));
+        Authenticator authenticator = await(Authenticator.open(vertx, settings.withDefaultOrganization(LAB), clock));
+        Map<String, Object> claims = claims("iss", LocalTokenIssuer.USER_ISSUER);
+
+        assertThat(refusal(authenticator, signed(claims))).isNull();
+        claims.put("organization", INSURER.value());
+        assertThat(refusal(authenticator, signed(claims))).isEqualTo(Reason.ORGANIZATION);
+        claims.remove("organization");
+        assertThat(refusal(authenticator, signed(claims))).isEqualTo(Reason.ORGANIZATION);
     }
 
     @Test

@@ -133,6 +133,16 @@ class CdsClientAuthenticatorTest {
     }
 
     @Test
+    void clientWithoutTenantsAcceptsNoTenant() {
+        trust(ehr.settings(Map.of()));
+
+        assertAccepted(jwtWith("tenant", null));
+        for (Object tenant : List.of("south", "", 7, List.of("south"))) {
+            assertRejected(jwtWith("tenant", tenant), Reason.ORGANIZATION);
+        }
+    }
+
+    @Test
     void aSharedIssuerIsLimitedToTheConfiguredTenants() {
         trust(ehr.settings(Map.of("tenants", List.of("north"))));
 

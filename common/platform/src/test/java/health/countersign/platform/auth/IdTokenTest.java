@@ -60,7 +60,8 @@ class IdTokenTest extends TokenFixture {
     void recognizesAccessTokenByHeaderType() {
         Authenticator authenticator = authenticator();
 
-        String token = token(Map.of("typ", "at+jwt"), "{\"roles\": [\"cards:read\"]}");
+        String token =
+                token(Map.of("typ", "at+jwt"), "{\"sub\": \"app\", \"azp\": \"app\", \"roles\": [\"cards:read\"]}");
 
         assertThat(await(authenticator.authenticate(token)).hasScope("cards:read"))
                 .isTrue();

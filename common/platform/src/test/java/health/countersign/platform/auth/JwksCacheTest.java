@@ -122,9 +122,9 @@ class JwksCacheTest extends TokenFixture {
                         response::end, () -> response.setStatusCode(503).end()));
         String silent = serve(response -> {});
         Map<String, Object> issuers = Map.of(
-                "ours", Map.of("issuer", ISSUER, "jwks", jwks.toString()),
-                "away", Map.of("issuer", "https://away.example", "jwks-uri", address),
-                "silent", Map.of("issuer", "https://silent.example", "jwks-uri", silent));
+                "ours", Map.of("issuer", ISSUER, "jwks", jwks.toString(), "organization", "lab"),
+                "away", Map.of("issuer", "https://away.example", "jwks-uri", address, "organization", "lab"),
+                "silent", Map.of("issuer", "https://silent.example", "jwks-uri", silent, "organization", "lab"));
         AuthSettings settings = Settings.of(AuthSettings.class, Map.of("audience", AUDIENCE, "issuers", issuers));
 
         Future<Authenticator> opened = Authenticator.open(vertx, settings, clock);

@@ -45,8 +45,11 @@ class MemberUrlAndTokenKeyRegistryTest {
 
     @BeforeEach
     void start() throws IOException {
-        Map<String, Object> issuers =
-                Map.of("office", pinned(OFFICE, List.of("office")), "people", pinned(LOGIN, List.of()));
+        Map<String, Object> issuers = Map.of(
+                "office",
+                pinned(OFFICE, List.of("office")),
+                "people",
+                pinned(LOGIN, List.of("lab", "login", "office")));
         AuthSettings settings = Settings.of(AuthSettings.class, Map.of("audience", "lab", "issuers", issuers));
         lab = await(Authenticator.open(vertx, settings, InstantSource.system()));
         lab.followAmendments(new MemberUrlAndTokenKeyRegistry(LAB, epoch::get));

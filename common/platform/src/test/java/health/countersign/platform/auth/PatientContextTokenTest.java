@@ -16,7 +16,7 @@ class PatientContextTokenTest extends TokenFixture {
     @ParameterizedTest
     @CsvSource({
         "Patient/ann, patient/*.read, true",
-        "Patient/ann, patient/*.read user/Observation.rs, false",
+        "Patient/ann, patient/*.read user/Observation.rs, true",
         "https://ehr.example/fhir/Patient/ann/_history/3, patient/*.read, true",
         "Practitioner/7, patient/*.read, false",
         "Practitioner/7/_history/3, patient/*.read, false",
@@ -59,26 +59,69 @@ class PatientContextTokenTest extends TokenFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Device/7", "ann"})
-    void unknownUserWithOnlyPatientScopesIsAGuardian(String user) {
-        Map<String, Object> claims = claims("fhirUser", user);
-        claims.putAll(Map.of("patient", "ann", "scope", "patient/*.read"));
+    @CsvSource({
+        "name, Ann",
+        "sub, ann",
+        "fhirUser, ''",
+        "fhirUser, ann",
+        "fhirUser, Device/7",
+        "profile, https://login.example/People/ann",
+        "profile, Practitioner/7"
+    })
+    void userWhomTheTokenDoesNotIdentifyIsNeitherThePatientNorAGuardian(String claim, String value) {
+        Map<String, Object> claims = claims(claim, value);
+        claims.putAll(Map.of("patient", "ann", "scope", "openid fhirUser launch patient/*.read"));
 
-        assertThat(await(authenticator().authenticate(signed(claims))).guardianOf())
-                .contains(Set.of("ann"));
+        Caller caller = await(authenticator().authenticate(signed(claims)));
+
+        assertThat(caller.isPatient()).isFalse();
+        assertThat(caller.isGuardian()).isFalse();
+        assertThat(caller.patients()).containsExactly("ann");
+        assertThat(caller.role()).isEqualTo(CallerRole.UNIDENTIFIED);
+    }
+
+    /** Neither the patient nor a guardian has these scopes, so omitting the user must not grant them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"emergency:request", "emergencies:write", "citations:read", "reads:read"})
+    void unidentifiedUserActsOnlyThroughPatientScopes(String scope) {
+        Map<String, Object> claims = claims("patient", "ann");
+        claims.put("scope", "patient/*.read " + scope);
+        assertThat(await(authenticator().authenticate(signed(claims))).hasScope(scope))
+                .isFalse();
+
+        claims.put("fhirUser", "Practitioner/7");
+        assertThat(await(authenticator().authenticate(signed(claims))).hasScope(scope))
+                .isTrue();
+    }
+
+    @Test
+    void patientDoesNotBecomeStaffThroughUserScopes() {
+        Map<String, Object> claims = claims("fhirUser", "Patient/ann");
+        claims.putAll(Map.of("patient", "ann", "scope", "patient/*.read user/*.rs cards:write"));
+
+        Caller caller = await(authenticator().authenticate(signed(claims)));
+
+        assertThat(caller.scopes()).containsExactly("patient/*.read");
+    }
+
+    @Test
+    void localIssuerNamesThePatientAsTheUser() {
+        assertThat(await(authenticator().authenticate(issuer.issueToPatient(AUDIENCE, LAB, "ann")))
+                        .isPatient())
+                .isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({
         "fhirUser, RelatedPerson/7, false",
         "fhirUser, Patient/ann, false",
-        "fhirUser, Person/7, true",
-        "profile, https://login.example/Person/kim, true",
+        "fhirUser, Person/7, false",
+        "profile, https://login.example/Person/kim, false",
         "profile, RelatedPerson/7, false",
         "fhirUser, Device/7, true",
         "profile, https://login.example/People/kim, true"
     })
-    void withoutAPatientClaimOnlyPatientsAndRelativesLoseTheirScopes(String claim, String user, boolean readsCards) {
+    void withoutAPatientClaimOnlyPrivatePersonsLoseTheirScopes(String claim, String user, boolean readsCards) {
         Map<String, Object> claims = claims(claim, user);
         claims.put("scope", "user/*.rs");
 

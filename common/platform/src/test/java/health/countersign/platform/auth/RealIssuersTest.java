@@ -45,7 +45,7 @@ class RealIssuersTest extends TokenFixture {
         Map<String, Object> claims = claims("aud", "00001111-aaaa-2222-bbbb-3333cccc4444");
         claims.keySet().removeAll(Set.of("organization", "scope"));
         claims.putAll(Map.of("iat", start, "nbf", start, "exp", start + 95 * 60, "sub", "f1b4b7a4", "ver", "2.0"));
-        claims.putAll(Map.of("azp", "6e74172b", "tid", "72f988bf", "roles", List.of("cards:read")));
+        claims.putAll(Map.of("azp", "6e74172b", "tid", "72f988bf", "oid", "f1b4b7a4", "roles", List.of("cards:read")));
 
         String token = SignedTokens.sign(rsa, JWSAlgorithm.RS256, claims);
 
@@ -165,7 +165,7 @@ class RealIssuersTest extends TokenFixture {
                 ISSUER,
                 Optional.of(jwks),
                 Optional.empty(),
-                Set.of(),
+                organization.isPresent() ? Set.of() : Set.of(LAB),
                 organization,
                 claim,
                 audience,
@@ -186,7 +186,7 @@ class RealIssuersTest extends TokenFixture {
     private Authenticator authenticator(JWK key, AuthSettings.Issuer issuer) throws Exception {
         Files.writeString(jwks, SignedTokens.jwks(key));
         AuthSettings settings = new AuthSettings(
-                AUDIENCE, Map.of("provider", issuer), Optional.empty(), PrivacyMode.STRICT, GatewayLocation.NONE);
+                AUDIENCE, Map.of("provider", issuer), Optional.empty(), Optional.empty(), GatewayLocation.NONE);
         return await(Authenticator.open(vertx, settings, clock));
     }
 }

@@ -83,8 +83,14 @@ class ScopesTest extends TokenFixture {
         assertThat(scopes(Map.of("scope", List.of("a", "b")))).containsExactlyInAnyOrder("a", "b");
         assertThat(scopes(Map.of("scp", List.of("a", "b")))).containsExactlyInAnyOrder("a", "b");
         assertThat(scopes(Map.of("scp", "a b", "roles", List.of("c")))).containsExactlyInAnyOrder("a", "b");
-        assertThat(scopes(Map.of("roles", List.of("a", "no b")))).containsExactlyInAnyOrder("a", "no b");
         assertThat(scopes(Map.of("scope", 7L, "roles", List.of("c")))).isEmpty();
+    }
+
+    /** An app that was granted no scope must not get the roles of its user instead. */
+    @Test
+    void rolesReplaceAMissingScopeClaimOnlyInAnApplicationsToken() {
+        assertThat(scopes(Map.of("sub", "app", "roles", List.of("a", "no b")))).containsExactlyInAnyOrder("a", "no b");
+        assertThat(scopes(Map.of("sub", "dr-kim", "roles", List.of("a")))).isEmpty();
     }
 
     private Set<String> scopes(Map<String, Object> claims) {

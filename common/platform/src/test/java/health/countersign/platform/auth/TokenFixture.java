@@ -101,7 +101,7 @@ abstract class TokenFixture {
     }
 
     Authenticator authenticator() {
-        return authenticator(Set.of());
+        return authenticator(Set.of(LAB, INSURER));
     }
 
     Authenticator authenticator(Set<OrganizationId> organizations) {

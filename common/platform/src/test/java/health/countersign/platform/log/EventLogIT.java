@@ -4,7 +4,6 @@ import static health.countersign.platform.log.LogFixture.LANES;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,21 +14,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -173,38 +165,6 @@ class EventLogIT {
         eventually(() -> assertThat(await(fixture.topicConfig(Topic.PROPOSALS)))
                 .containsEntry("compression.type", "uncompressed")
                 .containsEntry("retention.bytes", "-1"));
-    }
-
-    @Test
-    void olderCompressingProducerStillAppendsInOrder() {
-        // Send highly compressible data. The producer's batches then fit the size limit while compressed, but exceed it
-        // once the broker decompresses them.
-        Map<String, Object> earlier = fixture.settings.producer();
-        earlier.put("compression.type", "lz4");
-        // Wait for full batches. On a fast machine, the batches would otherwise be sent before they reach the limit.
-        earlier.put("linger.ms", 10_000);
-        List<java.util.concurrent.Future<RecordMetadata>> sent = new ArrayList<>();
-        try (var producer = new KafkaProducer<>(earlier, new StringSerializer(), new ByteArraySerializer())) {
-            // The batches grow only as earlier ones are sent, so a slow broker delays the first split.
-            while (sent.size() < 12_000 || (batchSplits(producer) == 0 && sent.size() < 36_000)) {
-                byte[] value = (sent.size() + "x".repeat(8_000)).getBytes(UTF_8);
-                sent.add(producer.send(new ProducerRecord<>(Topic.DEAD_LETTERS.wire(), 0, "k", value)));
-            }
-            producer.flush();
-            assertThat(batchSplits(producer)).isPositive();
-        }
-
-        assertThat(sent)
-                .extracting(future -> future.get().offset())
-                .containsExactlyElementsOf(
-                        LongStream.range(0, sent.size()).boxed().toList());
-    }
-
-    private static double batchSplits(KafkaProducer<?, ?> producer) {
-        return producer.metrics().values().stream()
-                .filter(metric -> metric.metricName().name().equals("batch-split-total"))
-                .mapToDouble(metric -> (double) metric.metricValue())
-                .sum();
     }
 
     private static String wrongPartitions() {

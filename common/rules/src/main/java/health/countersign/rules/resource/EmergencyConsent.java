@@ -35,8 +35,7 @@ public record EmergencyConsent(OrganizationId reader, Instant since, Instant unt
 
     /** Returns the terms of an emergency Consent regardless of its status, or empty for any other resource. */
     public static Optional<EmergencyConsent> of(JsonNode consent) {
-        if (!consent.at("/policyRule/text").asText().equals(POLICY)
-                || !ConsentEnforceabilityCheck.isEmergencyOnly(consent)) {
+        if (!consent.at("/policyRule/text").asText().equals(POLICY) || !StandardConsentForm.isEmergencyOnly(consent)) {
             return Optional.empty();
         }
         JsonNode provision = consent.path("provision");

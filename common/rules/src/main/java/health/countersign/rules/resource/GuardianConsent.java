@@ -1,8 +1,8 @@
 package health.countersign.rules.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.Amendment;
 import health.countersign.domain.Confidentiality;
+import health.countersign.domain.Epoch;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +25,7 @@ public record GuardianConsent(Set<String> guardians, Confidentiality level, Inst
     }
 
     /** Returns the access that a Consent grants to guardians, or empty if it grants none. */
-    public static Optional<GuardianConsent> of(JsonNode consent, Optional<Amendment> amendment) {
+    public static Optional<GuardianConsent> of(JsonNode consent, Epoch epoch) {
         JsonNode provision = consent.path("provision");
         Set<String> guardians = provision
                 .path("actor")
@@ -34,8 +34,9 @@ public record GuardianConsent(Set<String> guardians, Confidentiality level, Inst
                 .filter(identifier -> identifier.path("system").asText().equals(SYSTEM))
                 .map(identifier -> identifier.path("value").asText())
                 .collect(Collectors.toSet());
-        return amendment
-                .filter(latest -> !guardians.isEmpty() && ConsentEnforceabilityCheck.isEnforceable(consent))
+        return Optional.of(epoch)
+                .filter(latest ->
+                        !latest.usesOriginalProtocol() && !guardians.isEmpty() && StandardConsentForm.isPermit(consent))
                 .flatMap(latest -> ConsentProvision.of(provision, latest))
                 .flatMap(terms -> SecurityLabels.highest(
                                 provision.path("securityLabel").valueStream())

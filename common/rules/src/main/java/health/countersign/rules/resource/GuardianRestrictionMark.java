@@ -13,7 +13,7 @@ import java.util.Set;
  * mark counts as the patient's own.
  *
  * <p>The mark holds a hash of the Consent's status and provision. It therefore becomes invalid if somebody changes
- * these terms through a service that does not know the mark and leaves it in place.
+ * these terms and leaves the mark in place.
  */
 public final class GuardianRestrictionMark {
     /** The URL of the extension. */
@@ -31,7 +31,8 @@ public final class GuardianRestrictionMark {
         return resource.path("resourceType").asText().equals(PermittingConsent.TYPE)
                 && !ENDED.contains(resource.path("status").asText())
                 && (resource.path("provision").findValuesAsText("type").contains("deny")
-                        || resource.path("policyRule").findValuesAsText("code").contains("OPTOUT"));
+                        || resource.path("policyRule").findValuesAsText("code").contains("OPTOUT")
+                        || RefusalInterpreter.refusesSharing(resource));
     }
 
     /** Returns the hash of a Consent's terms. A copy on a linked card has the same hash as its original. */

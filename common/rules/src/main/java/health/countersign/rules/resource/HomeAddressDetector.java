@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Recognizes a person's home in a resource of a directory type. Only authors and readers apply these checks. They are
- * not review rules, because members that run an earlier release must still be able to write their directories.
+ * not review rules, so stored directories that have homes remain valid.
  */
 public final class HomeAddressDetector {
 

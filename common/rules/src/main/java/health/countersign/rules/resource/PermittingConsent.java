@@ -1,8 +1,8 @@
 package health.countersign.rules.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.Amendment;
 import health.countersign.domain.Confidentiality;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
@@ -38,18 +38,13 @@ public record PermittingConsent(
         readers = List.copyOf(readers);
     }
 
-    /**
-     * Returns the access that a Consent grants, or empty if Countersign does not enforce this Consent.
-     *
-     * @param amendment the latest signed update to the consortium's members and policies, if any
-     */
-    public static Optional<PermittingConsent> of(JsonNode consent, Optional<Amendment> amendment) {
-        return amendment
-                .filter(latest -> ConsentEnforceabilityCheck.isEnforceable(consent) && areEnforced(latest))
+    /** Returns the access that a Consent grants, or empty if Countersign does not enforce it in this epoch. */
+    public static Optional<PermittingConsent> of(JsonNode consent, Epoch epoch) {
+        return Optional.of(epoch)
+                .filter(latest -> StandardConsentForm.isPermit(consent) && areEnforced(latest))
                 .flatMap(latest -> read(consent.path("provision"), latest)
-                        .filter(grant -> grant.level.isEmpty()
-                                || latest.features().contains(ProtocolFeature.RESTRICTIONS.wire())))
-                .filter(enforceableConsent -> !ConsentEnforceabilityCheck.isEmergencyOnly(consent)
+                        .filter(grant -> grant.level.isEmpty() || latest.allows(ProtocolFeature.RESTRICTIONS)))
+                .filter(enforceableConsent -> !StandardConsentForm.isEmergencyOnly(consent)
                         || Duration.between(enforceableConsent.from, enforceableConsent.until)
                                         .compareTo(MAX_EMERGENCY)
                                 <= 0);
@@ -61,26 +56,25 @@ public record PermittingConsent(
     }
 
     /**
-     * Returns whether Consents are enforced under the given amendment to the consortium document. Two conditions must
-     * hold:
+     * Returns whether Consents are enforced in the given epoch. Two conditions must hold:
      *
      * <ul>
-     *   <li>The amendment enables the consent feature.
+     *   <li>The consent feature is enabled.
      *   <li>All members are allowed to read the consent section. This is required because a member must read a card's
      *       Consents to write or review changes to that card.
      * </ul>
      */
-    public static boolean areEnforced(Amendment latest) {
+    public static boolean areEnforced(Epoch latest) {
         Set<Role> readerRoles = latest.document()
                 .terms(Section.CONSENT)
                 .map(SectionAccessRules::readers)
                 .orElse(Set.of());
-        return latest.features().contains(ProtocolFeature.CONSENT.wire())
+        return latest.allows(ProtocolFeature.CONSENT)
                 && latest.document().organizations().stream()
                         .noneMatch(member -> Collections.disjoint(member.roles(), readerRoles));
     }
 
-    private static Optional<PermittingConsent> read(JsonNode provision, Amendment latest) {
+    private static Optional<PermittingConsent> read(JsonNode provision, Epoch latest) {
         Optional<Confidentiality> level =
                 SecurityLabels.highest(provision.path("securityLabel").valueStream());
         return ConsentProvision.of(provision, latest)

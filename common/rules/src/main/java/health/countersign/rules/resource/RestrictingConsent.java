@@ -1,7 +1,7 @@
 package health.countersign.rules.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.Amendment;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.SharingRestriction;
@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The restriction on sharing that a FHIR Consent states: it excludes some organizations, or opts out of sharing. It
- * exists only for a Consent whose terms Countersign can fully enforce.
+ * A restriction on sharing the whole record: it excludes some organizations, or opts out of sharing.
  *
  * @param excluded the excluded members, in ascending order; empty for an opt-out
  * @param until the end of the period, exclusive
@@ -25,15 +24,15 @@ public record RestrictingConsent(List<OrganizationId> excluded, Instant from, In
     }
 
     /**
-     * Returns the restriction that a resource states, or empty if it is not a Consent that restricts sharing. A Consent
-     * that denies access only to recipients outside the consortium restricts nothing.
+     * Returns the restriction that a header publishes for a resource, or empty if the resource is not a denial in the
+     * standard form. {@link RefusalInterpreter} returns the restrictions of any Consent.
      */
-    public static Optional<RestrictingConsent> of(JsonNode resource, Optional<Amendment> amendment) {
+    public static Optional<RestrictingConsent> of(JsonNode resource, Epoch epoch) {
         JsonNode provision = resource.path("provision");
-        return amendment
+        return Optional.of(epoch)
                 .filter(latest -> resource.path("resourceType").asText().equals(PermittingConsent.TYPE)
-                        && latest.features().contains(ProtocolFeature.RESTRICTIONS.wire())
-                        && ConsentEnforceabilityCheck.isEnforceableDenial(resource))
+                        && latest.allows(ProtocolFeature.RESTRICTIONS)
+                        && StandardConsentForm.isDenial(resource))
                 .flatMap(latest -> ConsentProvision.of(provision, latest))
                 .filter(terms -> !provision.has("actor") || !terms.members().isEmpty())
                 .map(terms -> new RestrictingConsent(terms.members(), clamp(terms.from()), clamp(terms.until())))
@@ -43,6 +42,16 @@ public record RestrictingConsent(List<OrganizationId> excluded, Instant from, In
     /** Returns the restriction as the header of a change publishes it, given the touch key of the Consent. */
     public SharingRestriction at(TouchKey touch) {
         return new SharingRestriction(touch, excluded, from, until);
+    }
+
+    /** Returns the start of the period, if the patient set one. */
+    public Optional<Instant> start() {
+        return Optional.of(from).filter(SharingRestriction.NO_START::isBefore);
+    }
+
+    /** Returns the end of the period, if the patient set one. */
+    public Optional<Instant> end() {
+        return Optional.of(until).filter(SharingRestriction.NO_END::isAfter);
     }
 
     /** Returns whether the restriction denies the card to an organization at the given time. */

@@ -2,9 +2,7 @@ package health.countersign.server.page;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.BrowserSignInConfiguration;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
-import health.countersign.platform.auth.SmartSettings;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.WebFile;
 import health.countersign.platform.http.WebJarReader;
@@ -20,7 +18,7 @@ import java.util.Optional;
  */
 public final class RecordPage {
     private static final String NPM = "org.webjars.npm";
-    private static final String EMERGENCY_SCOPE = "emergency:request";
+    private static final String DEFAULT_SCOPE = "cards:read cards:write emergency:request";
 
     /** The static files of the patient record web page. All services in one JVM share them. */
     static final WebPage FILES = readFiles();
@@ -33,8 +31,8 @@ public final class RecordPage {
      *
      * @param smart the sign-in configuration; if empty, users must supply a token
      */
-    public RecordPage(OrganizationId organization, Optional<SmartConfiguration> smart, PrivacyMode privacy) {
-        Optional<BrowserSignInConfiguration> signIn = signIn(smart, privacy);
+    public RecordPage(OrganizationId organization, Optional<SmartConfiguration> smart) {
+        Optional<BrowserSignInConfiguration> signIn = BrowserSignInConfiguration.of(smart, DEFAULT_SCOPE);
         this.files = signIn.map(BrowserSignInConfiguration::tokenOrigin)
                 .map(FILES::allowOrigin)
                 .orElse(FILES);
@@ -53,22 +51,6 @@ public final class RecordPage {
                 .with("qr-creator.js", WebJarReader.of(NPM, "qr-creator").read("dist/qr-creator.es6.min.js"));
         return all.with("app.js", PageBundler.scripts(own.files(), "app.js"))
                 .with("app.css", PageBundler.styles(all.files(), "app.css"));
-    }
-
-    /**
-     * Adds the scope for emergency access to the default scopes in strict mode. An identity provider may reject a
-     * sign-in that requests an unknown scope, so the scope is not added in legacy mode, or if the operator has chosen
-     * the scopes.
-     */
-    private static Optional<BrowserSignInConfiguration> signIn(
-            Optional<SmartConfiguration> smart, PrivacyMode privacy) {
-        boolean hasDefaultScopes = smart.map(
-                        configuration -> configuration.smart().pageScope())
-                .filter(SmartSettings.DEFAULT_PAGE_SCOPE::equals)
-                .isPresent();
-        return BrowserSignInConfiguration.of(smart)
-                .map(signIn ->
-                        privacy == PrivacyMode.STRICT && hasDefaultScopes ? signIn.withScope(EMERGENCY_SCOPE) : signIn);
     }
 
     public void mount(Router router) {

@@ -31,6 +31,7 @@ import health.countersign.member.submit.ErasedDataCheck;
 import health.countersign.member.submit.ErasedDataCheckMode;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
+import health.countersign.platform.auth.CallerRole;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.ProblemException;
@@ -116,7 +117,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
         BundlePlan plan = node.read(session -> new BundlePlanner(session, request, type -> true, node.self()).plan());
         Set<CardId> notOpened = new HashSet<>();
         int committed = 0;
-        for (int index : ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(true, false), true).stream()
+        for (int index : ChangePartitioner.of(plan.writes(), ChangePartitioner.audienceKey(false), true).stream()
                 .flatMap(List::stream)
                 .toList()) {
             RequestedResourceWrite write = plan.writes().get(index);
@@ -226,7 +227,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 GUARDIAN,
                 Optional.empty(),
                 Optional.of(Set.of(patientId)),
-                false,
+                CallerRole.GUARDIAN,
                 Instant.now());
     }
 

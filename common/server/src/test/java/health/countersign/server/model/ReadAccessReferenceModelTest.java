@@ -89,7 +89,6 @@ class ReadAccessReferenceModelTest extends InMemoryConsortiumTestBase {
     }
 
     private void run(long seed, int privacyPercent) {
-        consortium.amend(members -> members);
         driver = new ConsortiumDriver(consortium);
         RandomOperationRunner steps = new RandomOperationRunner(new Random(seed), model, driver);
         steps.register();

@@ -25,6 +25,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.StrictJson;
 import health.countersign.ledger.AmendmentSignatureCounter;
+import health.countersign.ledger.FoundingFeaturesFixture;
 import health.countersign.ledger.LedgerConsortiumFixture;
 import health.countersign.ledger.LedgerVerifier;
 import health.countersign.ledger.SigningKey;
@@ -76,6 +77,23 @@ class AmendedRecordTest {
         Files.write(directory.resolve("told.json"), CanonicalJson.bytes(input));
 
         assertThat(NodeJsModuleRunner.withVerifier(directory, "epochs.mjs").run("epochs.mjs", List.of()))
+                .isEmpty();
+    }
+
+    @Test
+    void browserAppliesTheFeaturesOfTheFoundingDocument() throws Exception {
+        TestLaneBuilder lane = FoundingFeaturesFixture.lane();
+        Map<String, Object> input = Map.of(
+                "consortium", lane.epoch().consortium().tree(),
+                "amendment", lane.epoch().amendment().tree(),
+                "unknown", FoundingFeaturesFixture.UNKNOWN.consortium().tree(),
+                "transactions",
+                        lane.transactions().stream()
+                                .map(tx -> StrictJson.read(tx.bytes(), JsonLimits.BODY))
+                                .toList());
+        Files.write(directory.resolve("founded.json"), CanonicalJson.bytes(input));
+
+        assertThat(NodeJsModuleRunner.withVerifier(directory, "founding.mjs").run("founding.mjs", List.of()))
                 .isEmpty();
     }
 

@@ -5,7 +5,6 @@ import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.auth.SmartSettings;
 import health.countersign.platform.http.HttpServerFactory;
@@ -89,7 +88,7 @@ class RecordPageTest {
                 Optional.of(URI.create("https://login.example:8443/authorize")),
                 Set.of(),
                 Optional.of("records"),
-                "cards:read",
+                Optional.of("cards:read"),
                 Optional.of(URI.create("https://login.example:8443/logout")),
                 Duration.ofMinutes(5));
         serve(vertx, Optional.of(new SmartConfiguration("https://login.example", Optional.empty(), smart)));
@@ -150,20 +149,18 @@ class RecordPageTest {
     }
 
     @Test
-    void defaultScopesIncludeEmergencyAccessOnlyInStrictMode(Vertx vertx) throws Exception {
-        SmartSettings settings = Settings.of(
-                SmartSettings.class,
-                Map.of(
-                        "token-endpoint", "https://login.example/token",
-                        "authorization-endpoint", "https://login.example/authorize",
-                        "page-client", "records"));
-        Optional<SmartConfiguration> smart =
-                Optional.of(new SmartConfiguration("https://login.example", Optional.empty(), settings));
+    void onlyDefaultScopesIncludeEmergencyAccess(Vertx vertx) throws Exception {
+        Map<String, Object> values = new HashMap<>(Map.of(
+                "token-endpoint", "https://login.example/token",
+                "authorization-endpoint", "https://login.example/authorize",
+                "page-client", "records"));
 
-        serve(vertx, smart, PrivacyMode.STRICT);
+        serve(vertx, smart(values));
         assertThat(get("/record/settings.json").bodyAsString())
                 .contains("\"cards:read cards:write emergency:request\"");
-        serve(vertx, smart, PrivacyMode.LEGACY);
+
+        values.put("page-scope", "cards:read cards:write");
+        serve(vertx, smart(values));
         assertThat(get("/record/settings.json").bodyAsString()).contains("\"cards:read cards:write\"");
     }
 
@@ -190,13 +187,14 @@ class RecordPageTest {
         return files;
     }
 
-    private void serve(Vertx vertx, Optional<SmartConfiguration> smart) throws Exception {
-        serve(vertx, smart, PrivacyMode.STRICT);
+    private static Optional<SmartConfiguration> smart(Map<String, Object> values) {
+        return Optional.of(new SmartConfiguration(
+                "https://login.example", Optional.empty(), Settings.of(SmartSettings.class, values)));
     }
 
-    private void serve(Vertx vertx, Optional<SmartConfiguration> smart, PrivacyMode privacy) throws Exception {
+    private void serve(Vertx vertx, Optional<SmartConfiguration> smart) throws Exception {
         Router router = HttpServerFactory.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
-        new RecordPage(CLINIC, smart, privacy).mount(router);
+        new RecordPage(CLINIC, smart).mount(router);
         HttpServer server =
                 await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
         client = WebClient.create(

@@ -42,7 +42,7 @@ public record LegacyAuditLogMigration(SqlSession session) {
     }
 
     /** Migrates those legacy audit entries of a card that are not in the access audit log yet. */
-    public void migrate(CardId card) {
+    private void migrate(CardId card) {
         List<AccessEvent> earlier = session.list(
                 "SELECT at, organization, subject, what FROM reads WHERE card = ? ORDER BY at",
                 row -> new AccessEvent(

@@ -67,8 +67,8 @@ public final class StoredBodyCodec {
     /**
      * Returns the column value of each entry.
      *
-     * @param compress whether the change was compressed. Only then is it certain that no release without the protocol
-     *     feature {@code compression} will read the database.
+     * @param compress whether the change was compressed. Only large changes are, and only their entries are compressed
+     *     here.
      */
     public static List<Bytes> encode(List<Content.Entry> entries, boolean compress) {
         if (!compress || !Library.AVAILABLE) {

@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Recovers the writes that releases 0.2.0 to 0.4.0 acknowledged from a journal file, before they committed them to
- * SQLite. Such a release may have been killed before the upgrade, or may still run as another replica.
+ * SQLite. The file has such writes if the service was killed before its upgrade.
  *
  * <p>The file holds groups of statements, each tagged with the number of the latest commit. Groups with another number
  * are left over from earlier transactions.
@@ -33,27 +33,25 @@ record LegacyWriteJournal(Path path) {
     private static final int TEXT = 2;
     private static final int BYTES = 3;
 
-    /**
-     * Repeats the uncommitted writes at the start of a transaction that holds the write lock. Removes all
-     * other data from the file, so the next transaction empties it.
-     */
-    void replay(SqlSession session) {
+    /** Commits the writes that the database lacks, and then empties the file, which holds patient data. */
+    void recover(DatabaseDialect engine) throws IOException {
         if (path.toFile().length() == 0) {
             return;
         }
-        StoreMetadata metadata = new StoreMetadata(session);
-        long commit = metadata.number(COMMITS);
+        SqlSession session = engine.writer();
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            engine.begin(session);
+            StoreMetadata metadata = new StoreMetadata(session);
+            long commit = metadata.number(COMMITS);
             long end = 0;
             for (byte[] group = read(file, end, commit); group != null; group = read(file, end, commit)) {
                 decode(group).forEach(write -> repeat(session, write));
                 end += HEADER_BYTES + group.length;
             }
-            file.truncate(end).force(true);
-        } catch (IOException e) {
-            throw new StoreUnavailableException("cannot read the read model's write journal", e);
+            metadata.put(COMMITS, commit + 1);
+            engine.commit(session, () -> {});
+            file.truncate(0).force(true);
         }
-        metadata.put(COMMITS, commit + 1);
     }
 
     private static void repeat(SqlSession session, Write write) {
@@ -63,9 +61,8 @@ record LegacyWriteJournal(Path path) {
             throw unavailable;
         } catch (StoreException e) {
             throw new StoreException(
-                    "cannot recover the local database (read model) from the last crash, because an older"
-                            + " release has modified it since. Delete the database; it will be rebuilt from"
-                            + " Kafka and the ledger",
+                    "cannot recover the local database (read model) from the last crash, because it no longer matches"
+                            + " its journal file. Delete the database; it will be rebuilt from Kafka and the ledger",
                     e);
         }
     }

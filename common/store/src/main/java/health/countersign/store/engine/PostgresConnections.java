@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
-import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.slf4j.Logger;
@@ -150,10 +149,7 @@ public record PostgresConnections(PostgresSettings settings, Duration maxLockWai
      * which Flyway then spends time that is quadratic in its length.
      */
     private void applyUrl(PGSimpleDataSource source) {
-        Properties stated = Driver.parseURL(settings.url(), null);
-        if (stated == null) {
-            throw new IllegalArgumentException("'store.postgres.url' is not a valid PostgreSQL JDBC URL");
-        }
+        Properties stated = new PostgresUrl(settings.url()).properties();
         for (PGProperty property : PGProperty.values()) {
             if (property.isPresent(stated)) {
                 source.setProperty(property, property.getOrDefault(stated));

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * The settings of a read model in a PostgreSQL database.
  *
  * @param url the JDBC URL, such as {@code jdbc:postgresql://db.example:5432/hospital?sslmode=verify-full}; its query
- *     string holds the driver's TLS parameters
+ *     string holds the driver's TLS parameters; see {@link PostgresUrl#requireTlsChoice}
  * @param user the database role that the service uses. If {@code migrator} is set, this role needs no privilege to
  *     create or drop tables.
  * @param password the password of {@code user}; may be omitted if the server authenticates the role by its certificate
@@ -42,6 +42,7 @@ public record PostgresSettings(
         if (url.matches(".*[?&](?i:password|user)=.*")) {
             throw new IllegalArgumentException("'url' must not contain a user or a password: set them separately");
         }
+        new PostgresUrl(url).requireTlsChoice();
         if (!SCHEMA.matcher(schema).matches()) {
             throw new IllegalArgumentException("'schema' must contain only lowercase letters, digits and '_'");
         }

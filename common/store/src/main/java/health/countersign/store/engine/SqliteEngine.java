@@ -32,7 +32,6 @@ public final class SqliteEngine implements DatabaseDialect {
     private final SqliteFileRewriter auditLogRewriter;
     private final Path file;
     private final SqlSession writer;
-    private final LegacyWriteJournal journal;
     private final BlockingQueue<SqlSession> idle = new ArrayBlockingQueue<>(READERS);
 
     private SqliteEngine(
@@ -45,7 +44,6 @@ public final class SqliteEngine implements DatabaseDialect {
         this.auditLogRewriter = auditLogRewriter;
         this.file = file;
         this.writer = writer;
-        this.journal = new LegacyWriteJournal(file.resolveSibling(file.getFileName() + "-latest"));
         this.idle.addAll(readers);
     }
 
@@ -72,16 +70,10 @@ public final class SqliteEngine implements DatabaseDialect {
     @Override
     public void migrate() throws IOException {
         if (hasTables()) {
-            // Replay any writes that an earlier release left in its journal. This must precede the migration,
-            // because those writes expect the old schema.
-            replayJournal();
+            // The journal's writes expect the schema as it was before the migration.
+            new LegacyWriteJournal(file.resolveSibling(file.getFileName() + "-latest")).recover(this);
         }
         SqliteMigrator.migrate(file, StorePart.READ_MODEL, source);
-    }
-
-    private void replayJournal() {
-        begin(writer);
-        commit(writer, () -> {});
     }
 
     private boolean hasTables() {
@@ -120,7 +112,6 @@ public final class SqliteEngine implements DatabaseDialect {
         WorkCounter.DATABASE_TRANSACTIONS.increment();
         session.control("BEGIN");
         session.control(ACQUIRE_LOCK);
-        journal.replay(session);
     }
 
     @Override
@@ -140,17 +131,14 @@ public final class SqliteEngine implements DatabaseDialect {
 
     /**
      * Rewrites the SQLite files to purge deleted data. Without the rewrite, the deleted bytes would remain in free
-     * pages, in unused parts of other pages, in the write-ahead log and in the journal.
+     * pages, in unused parts of other pages and in the write-ahead log.
      */
     @Override
     public void scrub() {
         try {
             new SqliteFileRewriter(source, file).rewrite();
             auditLogRewriter.rewrite();
-            // This removes the committed writes from the journal of an earlier release.
-            replayJournal();
         } catch (SQLException | IOException | StoreException e) {
-            rollback(writer);
             throw new StoreUnavailableException("cannot rewrite the SQLite files to purge erased data", e);
         }
     }

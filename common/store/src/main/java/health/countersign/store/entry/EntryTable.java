@@ -72,10 +72,8 @@ public record EntryTable(SqlSession session) {
     /**
      * Makes the entries of redacted content the only stored entries of a change. Files that only the masked entries
      * refer to are scheduled for deletion.
-     *
-     * @param compress whether to store the bodies in the compressed form
      */
-    public void replace(Proposal proposal, RedactedContent content, boolean compress) {
+    public void replace(Proposal proposal, RedactedContent content) {
         Header header = proposal.header();
         NavigableMap<Integer, Content.Entry> entries = content.entries();
         long ord = ord(proposal.id());
@@ -88,7 +86,7 @@ public record EntryTable(SqlSession session) {
                 session.update("DELETE FROM entries" + row, ord, stored.position());
             }
         }
-        List<Bytes> bodies = StoredBodyCodec.encode(List.copyOf(entries.values()), compress);
+        List<Bytes> bodies = StoredBodyCodec.encode(List.copyOf(entries.values()), true);
         add(proposal.id(), header.card(), header.section(), entries, bodies);
         new AttachmentTable(session).add(proposal, entries);
     }

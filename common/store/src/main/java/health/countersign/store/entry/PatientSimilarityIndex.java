@@ -153,10 +153,10 @@ public record PatientSimilarityIndex(SqlSession session) {
     /**
      * Indexes the next batch of Patients that an earlier release stored without indexing them.
      *
-     * <p>After the last batch, this method also removes stale index rows. Such rows arise during a rolling upgrade,
-     * when a replica on the old release replaces or erases a Patient without updating the index. Such a
-     * replacement always adds an unindexed Patient. If all Patients are indexed, the method therefore checks only
-     * erased cards, so that a normal startup does not read the whole index.
+     * <p>After the last batch, this method also removes stale index rows. A database has such rows if a release before
+     * 0.4.0 has replaced or erased a Patient without updating the index. Such a replacement always adds an unindexed
+     * Patient. If all Patients are indexed, the method therefore checks only erased cards, so that a normal startup
+     * does not read the whole index.
      *
      * @return whether there may be more Patients to index
      */

@@ -1,10 +1,10 @@
 package health.countersign.store.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.Amendment;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder;
@@ -97,13 +97,9 @@ public record ResourceRepository(SqlSession session) {
                                 || cause == PartialCardTable.Cause.NO_LONGER_PARTY);
     }
 
-    /**
-     * Returns the signed amendment that created the latest version of the consortium document. Returns empty if the
-     * document has never been amended.
-     */
-    public Optional<Amendment> latestAmendment() {
-        EpochTable epochs = new EpochTable(session);
-        return epochs.amendmentsAfter(epochs.version(0) - 1).stream().findFirst();
+    /** Returns the {@linkplain EpochTable#latest latest epoch}, or empty while the original protocol applies. */
+    public Optional<Epoch> latestEpoch() {
+        return new EpochTable(session).latest();
     }
 
     /** Returns up to {@code limit} entries of a type that are on other cards and refer to the given entry. */

@@ -19,14 +19,12 @@ public record StaleReceivableTable(SqlSession session) {
     /** The token of a card that stays marked, because its lists can change without a write. */
     private static final long PERMANENT = 0;
 
-    private static final int BATCH_SIZE = 500;
     private static final String INSERT = "INSERT INTO stale_receivable_cards (card, token) ";
     private static final String OR_RENEW = " ON CONFLICT (card) DO UPDATE SET token = excluded.token";
 
     /** The condition of the partial index {@code resources_not_tracked}. */
-    private static final String NOT_TRACKED = " FROM resources WHERE tracked = 0 AND type IN ('Claim', 'ClaimResponse',"
-            + " 'Consent', 'Coverage', 'ExplanationOfBenefit', 'Patient', 'PaymentNotice', 'PaymentReconciliation')"
-            + " LIMIT ?";
+    private static final String NOT_TRACKED = " WHERE tracked = 0 AND type IN ('Claim', 'ClaimResponse',"
+            + " 'Consent', 'Coverage', 'ExplanationOfBenefit', 'Patient', 'PaymentNotice', 'PaymentReconciliation')";
 
     /**
      * The mark of a card.
@@ -34,8 +32,6 @@ public record StaleReceivableTable(SqlSession session) {
      * @param token a random number that changes whenever the card is marked again
      */
     public record Mark(CardId card, long token) {}
-
-    private record UntrackedRow(long ord, int place, CardId card) {}
 
     /** Marks a card and all cards that can be reached through its links, as far as they have or had claims. */
     public void mark(CardId card) {
@@ -64,36 +60,13 @@ public record StaleReceivableTable(SqlSession session) {
                 INSERT + "SELECT DISTINCT card, ? FROM resources WHERE type = 'Claim'" + OR_RENEW, newToken());
     }
 
-    /** Marks the cards with an erasure, which a replica of an earlier release may have carried out without a mark. */
-    public void markErased() {
+    /** Marks the cards whose entries releases before 0.5.0 have stored or erased, because they set no marks. */
+    public void markUntrackedChanges() {
         session.list("SELECT DISTINCT card FROM erased_sections", row -> new CardId(row.getString(1)))
                 .forEach(this::mark);
-    }
-
-    /** Returns whether a replica of an earlier release has stored entries without marking their cards. */
-    public boolean hasUntrackedEntries() {
-        return !untracked(1).isEmpty();
-    }
-
-    /** Marks the cards of the next batch of entries that a replica of an earlier release has stored. */
-    public void markUntrackedEntries() {
-        List<UntrackedRow> rows = untracked(BATCH_SIZE);
-        rows.stream().map(UntrackedRow::card).distinct().forEach(card -> {
-            mark(card);
-            new CardPatientReader(new ResourceRepository(session), card)
-                    .everLinked()
-                    .forEach(this::mark);
-        });
-        session.updateEach(
-                "UPDATE resources SET tracked = 1 WHERE ord = ? AND place = ?",
-                rows.stream().map(row -> new Object[] {row.ord(), row.place()}).toList());
-    }
-
-    private List<UntrackedRow> untracked(int limit) {
-        return session.list(
-                "SELECT ord, place, card" + NOT_TRACKED,
-                row -> new UntrackedRow(row.getLong(1), row.getInt(2), new CardId(row.getString(3))),
-                limit);
+        if (session.update("UPDATE resources SET tracked = 1" + NOT_TRACKED) > 0) {
+            markAll();
+        }
     }
 
     /** Returns up to {@code limit} marked cards in ascending order, starting after the given card. */

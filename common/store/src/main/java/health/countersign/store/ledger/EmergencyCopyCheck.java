@@ -1,7 +1,7 @@
 package health.countersign.store.ledger;
 
-import health.countersign.domain.Amendment;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.rules.resource.EmergencyConsent;
 import health.countersign.rules.resource.PermittingConsent;
@@ -54,13 +54,11 @@ record EmergencyCopyCheck(SqlSession session, OrganizationId self, Instant now) 
      * enough, because the emergency may have disclosed entries that were written after that Consent's end.
      */
     private boolean grantsOrdinaryAccess(List<CommittedVersion> consents) {
-        EpochTable epochs = new EpochTable(session);
-        Optional<Amendment> latest =
-                epochs.amendmentsAfter(epochs.version(0) - 1).stream().findFirst();
+        Optional<Epoch> latest = new EpochTable(session).latest();
         return consents.stream()
                 .filter(version -> version.current()
                         && EmergencyConsent.of(version.resource()).isEmpty())
-                .flatMap(version -> PermittingConsent.of(version.resource(), latest).stream())
+                .flatMap(version -> latest.flatMap(epoch -> PermittingConsent.of(version.resource(), epoch)).stream())
                 .anyMatch(grant -> grant.readers().contains(self) && grant.isInEffect(now));
     }
 

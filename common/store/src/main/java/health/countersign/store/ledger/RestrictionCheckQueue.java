@@ -33,11 +33,12 @@ public record RestrictionCheckQueue(SqlSession session) {
 
     /** Schedules a check of every card that has a Consent and matches the filter. */
     public void scheduleCardsWithConsents(Predicate<CardId> filter, Instant due) {
-        session
-                .list("SELECT DISTINCT card FROM resources WHERE type = 'Consent'", row -> new CardId(row.getString(1)))
-                .stream()
-                .filter(filter)
-                .forEach(card -> schedule(card, due));
+        cardsWithConsents().stream().filter(filter).forEach(card -> schedule(card, due));
+    }
+
+    public List<CardId> cardsWithConsents() {
+        return session.list(
+                "SELECT DISTINCT card FROM resources WHERE type = 'Consent'", row -> new CardId(row.getString(1)));
     }
 
     public void remove(CardId card) {

@@ -19,9 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadModelDatabaseSettingsTest {
-    private static final String URL = "jdbc:postgresql://db.example/view";
+    private static final String URL = "jdbc:postgresql://db.example/view?sslmode=verify-full";
 
     @TempDir
     Path directory;
@@ -103,6 +104,25 @@ class ReadModelDatabaseSettingsTest {
         assertThat(settings.password()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "localhost/v",
+                "127.0.0.1:5433,[::1]:5433/v",
+                "db/v?sslmode=disable",
+                "db/v?sslmode=require",
+                "db/v?ssl=true"
+            })
+    void acceptsLoopbackServerOrExplicitTlsMode(String address) {
+        Map<String, String> environment = Map.of(
+                "COUNTERSIGN_STORE_POSTGRES_URL",
+                "jdbc:postgresql://" + address,
+                "COUNTERSIGN_STORE_POSTGRES_USER",
+                "clinic");
+
+        assertThat(read(environment).postgres()).isPresent();
+    }
+
     @Test
     void requiresExactlyOneDatabase() {
         assertThatThrownBy(() -> read(Map.of()))
@@ -119,6 +139,13 @@ class ReadModelDatabaseSettingsTest {
     @CsvSource({
         "URL, jdbc:mysql://db.example/view, must begin with jdbc:postgresql://",
         "URL, jdbc:postgresql://db.example/v?password=secret, must not contain a user or a password",
+        "URL, jdbc:postgresql://db.example/v, sslmode=verify-full",
+        "URL, jdbc:postgresql://db.example/v?sslmode=prefer, sslmode=verify-full",
+        "URL, jdbc:postgresql://db.example/v?sslmode=ALLOW&ssl=true, sslmode=verify-full",
+        "URL, jdbc:postgresql://db.example/v?sslMode=verify-full, sslmode=verify-full",
+        "URL, 'jdbc:postgresql://localhost,db.example/v', sslmode=verify-full",
+        "URL, jdbc:postgresql://localhost/v?host=db.example, sslmode=verify-full",
+        "URL, jdbc:postgresql://db.example/v?sslmode=full, unknown 'sslmode'",
         "SCHEMA, Clinic; DROP, must contain only lowercase letters",
         "READERS, 0, must be between 1 and 100",
         "TIMEOUTS_LOCK, 10ms, every database timeout must be at least 1s",

@@ -18,6 +18,8 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.commons.io.IOUtils;
 import org.junit.jupiter.api.Test;
 
@@ -235,6 +237,30 @@ public abstract class StoredResourceContract extends MatchIndexContract {
         assertThat(database.<Boolean>read(
                         session -> new ResourceRepository(session).hasMoreThan("Condition", 0, Long.MAX_VALUE, 1)))
                 .isFalse();
+    }
+
+    @Test
+    void migrationIndexesAllValuesOfAResourceThatHasMoreThanAThousand() throws Exception {
+        String migration =
+                IOUtils.resourceToString("/health/countersign/store/migration/view/V46__all_search_values.sql", UTF_8);
+        String results = IntStream.range(0, 1_500)
+                .mapToObj("{\"reference\": \"Observation/%d\"}"::formatted)
+                .collect(Collectors.joining(","));
+        String body = "{\"resourceType\": \"DiagnosticReport\", \"status\": \"final\", \"result\": [" + results + "]}";
+        run(session -> {
+            FhirIdAndSearchIndex index = new FhirIdAndSearchIndex(session, SELF);
+            index.put(CARD, new CommittedEntry(1, CARD, "r", SELF, 1, "").store(session, "DiagnosticReport", body));
+            session.update("UPDATE resources SET search = ?", "\nresult=Observation/0".repeat(1_000));
+            new CommittedEntry(2, CARD, "small", SELF, 2, "same").put(session);
+
+            assertThat(session.update(migration)).isOne();
+            index.upgradeRows();
+
+            assertThat(session.list("SELECT search FROM resources WHERE id = 'r'", row -> row.getString(1)))
+                    .singleElement()
+                    .asString()
+                    .contains("result=Observation/1499", "status=final");
+        });
     }
 
     @Test

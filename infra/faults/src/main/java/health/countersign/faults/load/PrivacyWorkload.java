@@ -68,8 +68,8 @@ public final class PrivacyWorkload implements AutoCloseable {
     }
 
     /**
-     * Starts the three privacy scenarios. Most of their steps wait until {@link AmendmentWorkload} has made its first
-     * amendment to the consortium document.
+     * Starts the three privacy scenarios. Most of their steps wait for the first step of {@link AmendmentWorkload}, so
+     * that they overlap with the later amendments.
      */
     public void start() {
         Stream.<Runnable>of(this::revokeConsent, this::eraseEntries, this::sendTransaction)

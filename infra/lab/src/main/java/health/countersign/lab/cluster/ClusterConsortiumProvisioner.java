@@ -100,6 +100,7 @@ public final class ClusterConsortiumProvisioner {
                         .toList(),
                 BatchPacingSettings.REAL_LEDGER,
                 (id, program) -> cluster.kafka().clientSettings(program.principal(id)),
+                false,
                 id -> cluster.postgres()
                         .map(server -> PostgresProvisioning.settings(id, server.url(id.value())))
                         .orElse(InfrastructureEndpoints.SQLITE_STORE),

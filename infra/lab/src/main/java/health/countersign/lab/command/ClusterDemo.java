@@ -11,7 +11,7 @@ import health.countersign.lab.cluster.LocalInfrastructureCluster;
 import health.countersign.lab.demo.DemoRun;
 import health.countersign.lab.demo.DemoSettings;
 import health.countersign.lab.local.ConsortiumConnectionInfo;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
+import health.countersign.lab.local.FeatureEnabler;
 import health.countersign.lab.local.LocalPorts;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,7 +73,6 @@ final class ClusterDemo {
 
     private boolean runOn(DemoRun run, LocalInfrastructureCluster cluster, Runnable halfWay) throws Exception {
         ProgramPorts ports = LocalPorts.anyFree();
-        Runnable amend = FirstAmendmentSubmitter.ifNew(files, console::note);
         ClusterConsortiumProvisioner consortium = ClusterConsortiumProvisioner.prepare(
                 cluster,
                 files,
@@ -88,7 +87,8 @@ final class ClusterDemo {
                 consortium.folder().consortium(),
                 ProgramAddresses.read(files.addresses()),
                 consortium.operator());
-        console.stalls().during("the organizations to apply the first amendment", Executors.callable(amend));
+        console.stalls()
+                .during("the protocol features", Executors.callable(() -> FeatureEnabler.apply(files, console::note)));
         boolean passed = run.run(running, halfWay);
         afterwards.accept(running);
         return passed;

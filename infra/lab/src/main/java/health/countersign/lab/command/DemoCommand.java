@@ -10,7 +10,7 @@ import health.countersign.app.records.FhirFileReader;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.lab.demo.DemoRun;
 import health.countersign.lab.demo.DemoSettings;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
+import health.countersign.lab.local.FeatureEnabler;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalPorts;
@@ -176,10 +176,12 @@ public final class DemoCommand extends ConsoleCommand {
                 files, LocalPorts.free(), FoundingTerms.localExample().withLanes(2));
         console.line("running one broker and one ledger node in this JVM;"
                 + " use 'demo --cluster' for real BigchainDB, a Kafka cluster and PostgreSQL");
-        Runnable amend = FirstAmendmentSubmitter.ifNew(files, console::note);
         try (LocalConsortium local = console.stalls()
                 .during("the consortium to start", () -> LocalConsortiumStarter.start(console, settings))) {
-            console.stalls().during("the organizations to apply the first amendment", Executors.callable(amend));
+            console.stalls()
+                    .during(
+                            "the protocol features",
+                            Executors.callable(() -> FeatureEnabler.apply(files, console::note)));
             boolean passed = run.run(local.running(), () -> {});
             keepRunning(console, StartupBanner.lines(local, false), stop);
             return passed ? ExitCode.OK : ExitCode.NO;

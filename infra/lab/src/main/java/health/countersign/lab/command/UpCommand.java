@@ -13,7 +13,7 @@ import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.lab.cluster.ReplicaCounts;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
+import health.countersign.lab.local.FeatureEnabler;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalGatewayRunner;
@@ -44,9 +44,8 @@ import picocli.CommandLine.ParentCommand;
                     + " separate process and stops when this command stops.",
             "All data is stored in one directory. To resume, start again with the same directory."
                     + " Press Ctrl-C to stop. Acknowledged changes survive a crash or a kill.",
-            "The first start also applies the consortium's first amendment (an update of its shared"
-                    + " configuration). The command signs that amendment for all members, using their recovery"
-                    + " keys from the data directory."
+            "If an earlier release created the directory, the command enables the missing protocol features. It signs"
+                    + " that amendment with the members' recovery keys from the directory."
         },
         footer = {
             "  countersign up",
@@ -183,13 +182,12 @@ public final class UpCommand extends ConsoleCommand {
             new LocalPostgresServer(files).enable();
         }
         long startNanos = System.nanoTime();
-        Runnable amend = FirstAmendmentSubmitter.ifNew(files, console::status);
         LocalGatewayRunner gateways = gateways(files);
         LocalConsortiumSettings settings =
                 new LocalConsortiumSettings(files, ports(), founders).withSmartClients(smart.clients());
         try (LocalConsortium local = LocalConsortium.start(settings, startProgress(console));
                 gateways) {
-            amend.run();
+            FeatureEnabler.apply(files, console::note);
             gateways.start(withGateway);
             loadSamples(console, files, local.addresses(), gateways);
             try (StartPageServer startPage = StartPageServer.start(
@@ -243,7 +241,6 @@ public final class UpCommand extends ConsoleCommand {
         ConsortiumDirectoryLayout files = cluster == null ? directory.files() : clusterFiles();
         LogConfigurator.logTo(files.log(), parent.verbose());
         long startNanos = System.nanoTime();
-        Runnable amend = FirstAmendmentSubmitter.ifNew(files, console::note);
         try (MultiProcessLauncher programs = new MultiProcessLauncher(console, files, replicaCounts());
                 LocalGatewayRunner gateways = gateways(files)) {
             if (cluster == null) {
@@ -251,7 +248,7 @@ public final class UpCommand extends ConsoleCommand {
             } else {
                 programs.start(InfrastructureClusterCommand.find(cluster), founders, ports());
             }
-            amend.run();
+            FeatureEnabler.apply(files, console::note);
             gateways.start(withGateway);
             ProgramAddresses addresses = ProgramAddresses.read(files.addresses());
             loadSamples(console, files, addresses, gateways);

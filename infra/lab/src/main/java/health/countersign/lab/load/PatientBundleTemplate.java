@@ -104,7 +104,7 @@ record PatientBundleTemplate(String json, ObjectNode patient, int resources, int
     }
 
     private static PatientBundleTemplate of(ObjectNode bundle) {
-        // Before its first amendment, a consortium rejects a transaction that writes to several sections.
+        // A batch has no limit on its number of changes.
         bundle.put("type", "batch");
         ArrayNode entries = bundle.withArrayProperty("entry");
         // Any other identifier, such as a social security number, would be the same in all copies.

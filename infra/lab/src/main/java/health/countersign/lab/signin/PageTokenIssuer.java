@@ -75,7 +75,7 @@ final class PageTokenIssuer {
         return people.self(organization, patient)
                 .map(Person::name)
                 .otherwise(reference)
-                .map(name -> tokens.withUserClaims(Map.of("name", name, "fhirUser", reference)))
+                .map(name -> tokens.withUserClaims(Map.of("name", name)))
                 .compose(issuer -> vertx.executeBlocking(() -> issuer.patientToken(organization, patient)));
     }
 }

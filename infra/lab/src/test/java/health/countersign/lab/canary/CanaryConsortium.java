@@ -8,7 +8,6 @@ import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.lab.demo.DemoClientSession;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalGatewayRunner;
 import health.countersign.lab.local.MllpReceiver;
@@ -61,7 +60,6 @@ final class CanaryConsortium implements AutoCloseable {
         LogConfigurator.logTo(files.log(), false);
         consortium = ConsortiumFixtures.startLocal(
                 files, FoundingTerms.localExample().withLanes(2));
-        FirstAmendmentSubmitter.apply(files);
         session = new DemoClientSession(files);
         issuer = LocalKeyTokenIssuer.of(files).withLifetime(Duration.ofMinutes(30));
         for (OrganizationId member : MEMBERS) {

@@ -32,8 +32,9 @@ record MonitoringQueryCheck(PrometheusScraperFixture prometheus) {
     private static final Pattern TEMPLATE_LABEL = Pattern.compile("(?:\\$labels\\.|\\{\\{)(\\w+)");
     private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.+), (\\w+)\\)");
 
-    /** The series that come from the chart or from Kubernetes. AlertRulesTest covers the rules that use them. */
-    private static final Pattern EXTERNAL = Pattern.compile("kube_.*|countersign:(expected_replicas|scheduled_backup)");
+    /** The series that need the chart, Kubernetes or a key service. AlertRulesTest covers the rules that use them. */
+    private static final Pattern EXTERNAL =
+            Pattern.compile("kube_.*|countersign_vault_token_.*|countersign:(expected_replicas|scheduled_backup)");
 
     void checkAll() throws IOException {
         JsonNode rules = new YAMLMapper().readTree(CHART.resolve("alerts.yaml").toFile());

@@ -67,7 +67,7 @@ final class FhirAccessMatrixRows {
         rows.put("PATCH /fhir/:type", () -> own.expect(HttpMethod.PATCH, "/fhir/Patient?identifier=nobody", 404));
         rows.put("PATCH /fhir/:type/:id", () -> own.expect(HttpMethod.PATCH, UNKNOWN_PATIENT, 404));
         List.of("$", "%24").forEach(dollar -> operations(rows, own, dollar, reads.test(Section.MEDICAL)));
-        rows.put("POST /fhir/Binary", () -> own.expect(HttpMethod.POST, "/fhir/Binary", 422));
+        rows.put("POST /fhir/Binary", () -> own.expect(HttpMethod.POST, "/fhir/Binary", 201));
         rows.put("PUT /fhir/Binary/:id", () -> own.expect(HttpMethod.PUT, "/fhir/Binary/none", 405));
         for (String route : List.of("", "/_history/:version")) {
             rows.put(

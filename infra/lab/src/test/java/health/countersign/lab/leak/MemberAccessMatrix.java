@@ -209,10 +209,13 @@ public final class MemberAccessMatrix {
         rows.put(
                 "POST /v1/missing-data/:card/acknowledgment",
                 () -> expectOwn(HttpMethod.POST, "/v1/missing-data/" + UUID.randomUUID() + "/acknowledgment", 404));
-        // The empty body is valid here, but the consortium under test has not enabled the protocol feature 'erasure'.
+        // The empty body is valid here, but a party may not erase only its own copy.
         rows.put(
                 "POST /v1/cards/:card/own-copy/erasure",
-                () -> expectOnCards("/own-copy/erasure", HttpMethod.POST, parties -> 422));
+                () -> expectOnCards(
+                        "/own-copy/erasure",
+                        HttpMethod.POST,
+                        parties -> canaries.isParty(service, parties) ? 409 : 404));
         rows.put("GET /v1/erasures", () -> expectOwn(HttpMethod.GET, "/v1/erasures", 200));
         rows.put(
                 "POST /v1/erasures/:change/answer",

@@ -123,10 +123,7 @@ public final class OperationalAccessMatrix {
     }
 
     private static int ifMember(TestCaller caller, int status) {
-        if (!caller.isAuthenticated()) {
-            return 401;
-        }
-        return caller.kind() == Kind.STRANGER ? 403 : status;
+        return caller.isAuthenticated() ? status : 401;
     }
 
     private static AccessMatrixCase cell(RouteTable table, String route, TestCaller caller, int status) {

@@ -12,6 +12,7 @@ import health.countersign.fhirapi.FhirSettings;
 import health.countersign.gateway.cda.DocumentAssignmentApi;
 import health.countersign.gateway.cda.DocumentsApi;
 import health.countersign.gateway.http.MessagesApi;
+import health.countersign.gateway.http.SecurityApi;
 import health.countersign.gateway.subscription.SubscriptionRoutes;
 import health.countersign.gateway.x12.ClaimAndRemittanceApi;
 import health.countersign.gateway.x12.eligibility.EligibilityApi;
@@ -24,7 +25,6 @@ import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.notification.NotificationVerticle;
 import health.countersign.platform.auth.GatewayLocation;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.http.ApiRouteLister;
 import health.countersign.platform.http.GatewayClient;
 import health.countersign.platform.http.OpenApiLoader;
@@ -105,6 +105,7 @@ class RouteAccessTableTest {
         new DocumentsApi(null, null).mount(router);
         new DocumentAssignmentApi(null, null, null).mount(router);
         new SubscriptionRoutes(null, false, null, null, null).mount(router);
+        new SecurityApi(null, null, null).mount(router);
 
         assertThat(routes(Service.GATEWAY)).containsExactlyInAnyOrderElementsOf(ApiRouteLister.mounted(router));
     }
@@ -160,7 +161,7 @@ class RouteAccessTableTest {
         var consortium = founding.found(FoundingTerms.localExample()).consortium();
         LocalMember self = new LocalMember(id, founding.keys(id).ring(), consortium, Ed25519.preferred());
         SharedApiDependencies member = new SharedApiDependencies(
-                self, null, new SubmissionComponents(null, null), null, null, null, null, null, PrivacyMode.STRICT);
+                self, null, new SubmissionComponents(null, null), null, null, null, null, null);
         FhirApi fhir = new FhirApi(
                 member, Settings.of(FhirSettings.class, Map.of()), new GatewayClient(vertx, GatewayLocation.NONE));
         Router router = Router.router(vertx);

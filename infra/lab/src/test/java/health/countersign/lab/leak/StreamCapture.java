@@ -3,7 +3,6 @@ package health.countersign.lab.leak;
 import static health.countersign.platform.http.JsonTemplates.json;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.lab.leak.TestCaller.Kind;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -133,7 +132,7 @@ public final class StreamCapture implements AutoCloseable {
 
     /** Returns whether the caller is an authenticated member and should therefore receive notifications. */
     public boolean isMember() {
-        return caller.isAuthenticated() && caller.kind() != Kind.STRANGER;
+        return caller.isAuthenticated();
     }
 
     @Override

@@ -23,7 +23,7 @@ public record TestCaller(Kind kind, OrganizationId organization, Optional<String
     public enum Kind {
         /** A member's token with all scopes. */
         MEMBER,
-        /** A token with all scopes from the trusted issuer, for an organization that is not a member. */
+        /** A token with all scopes from the trusted issuer, for an organization that it may not act for. */
         STRANGER,
         /** A member's token without scopes. */
         SCOPELESS,
@@ -95,7 +95,8 @@ public record TestCaller(Kind kind, OrganizationId organization, Optional<String
 
     /** Returns whether the caller presents a valid token. */
     public boolean isAuthenticated() {
-        return !Set.of(Kind.MISDIRECTED, Kind.FORGED, Kind.NOBODY).contains(kind);
+        return !Set.of(Kind.STRANGER, Kind.MISDIRECTED, Kind.FORGED, Kind.NOBODY)
+                .contains(kind);
     }
 
     @Override

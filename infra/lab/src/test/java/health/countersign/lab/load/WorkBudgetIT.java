@@ -8,7 +8,6 @@ import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.lab.demo.DemoClientSession;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.buffer.Buffer;
@@ -46,9 +45,7 @@ class WorkBudgetIT {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
-        Runnable enableFeatures = FirstAmendmentSubmitter.ifNew(files, step -> {});
         consortium = ConsortiumFixtures.startLocal(files, FoundingTerms.localExample());
-        enableFeatures.run();
         session = new DemoClientSession(files);
         session.listenAsAuthors();
         awaitEverywhere(ConsortiumFixtures.open(session.clients(), AUTHOR, "warm-up")

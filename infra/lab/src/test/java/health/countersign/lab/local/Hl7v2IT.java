@@ -32,7 +32,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -206,97 +205,77 @@ class Hl7v2IT {
     }
 
     @Test
-    void largeOriginalNeedsTheFirstAmendment() throws Exception {
-        String small = send("N1", "ORU^R01", "24", ORDER, "OBX|1|NM|K||4||||||F");
-        eventually(() -> assertThat(originalOfResult("24")).isEqualTo(small));
+    void anotherHospitalOpensTheOriginalButTheInsurerDoesNot() throws Exception {
+        String small = send("O1", "ORU^R01", "20", ORDER, "OBX|1|NM|K||4.10||||||F", "ZXY|Müller");
+        eventually(() -> assertThat(originalOfResult("20")).isEqualTo(small));
 
-        send("N2", "ORU^R01", "24", ORDER, "OBX|1|NM|K||5||||||C", "ZXY|" + "x".repeat(700_000));
+        send("O2", "ORU^R01", "20", ORDER, "OBX|1|NM|K||4.10||||||F");
+        String large = send("O3", "ORU^R01", "20", ORDER, "OBX|1|NM|K||5||||||C", "ZXY|" + "x".repeat(700_000));
 
-        eventually(() -> assertThat(resources("24", "Media").toString()).contains("not-done", "amendment-missing"));
-        assertThat(all("24", "Observation", "status")).containsExactly("corrected");
+        eventually(() -> assertThat(originalOfResult("20")).isEqualTo(large));
+        assertThat(resources("20", "Media")).hasSize(2);
+        OrganizationId insurer = new OrganizationId("insurer");
+        URI api = consortium.addresses().services().get(insurer);
+        assertThat(get(api, insurer, "/v1/cards/" + cardOf("O1")).toString())
+                .contains("Weber")
+                .doesNotContain("Media");
     }
 
-    /** Tests that need attachments or erasure. JUnit runs them after the tests of the enclosing class. */
-    @Nested
-    class AfterTheFirstAmendment {
-        @BeforeAll
-        static void amend() throws Exception {
-            FirstAmendmentSubmitter.apply(consortium.files());
-        }
+    @Test
+    void erasedEntriesReturnNeitherThroughARetractionNorThroughAnOriginal() throws Exception {
+        send("E1", "ADT^A08", "21", "AL1|1|DA|PEN", "AL1|2|EA|LTX");
+        eventually(() -> assertThat(resources("21", "Media")).hasSize(1));
+        eraseMedicalSection(cardOf("E1"));
 
-        @Test
-        void anotherHospitalOpensTheOriginalButTheInsurerDoesNot() throws Exception {
-            String small = send("O1", "ORU^R01", "20", ORDER, "OBX|1|NM|K||4.10||||||F", "ZXY|Müller");
-            eventually(() -> assertThat(originalOfResult("20")).isEqualTo(small));
+        send("E2", "ADT^A08", "21", "AL1|1|FA|NUT");
+        send("E3", "ADT^A08", "21", "AL1|1|DA|PEN", "AL1|2|FA|NUT");
 
-            send("O2", "ORU^R01", "20", ORDER, "OBX|1|NM|K||4.10||||||F");
-            String large = send("O3", "ORU^R01", "20", ORDER, "OBX|1|NM|K||5||||||C", "ZXY|" + "x".repeat(700_000));
+        eventually(() -> assertThat(get(gateways.api(SENDER), SENDER, "/v1/messages?number=E3")
+                        .toString())
+                .contains("refused", "entry-erased"));
+        eventually(() -> assertThat(allergies("21")).containsExactly("NUT active"));
+        assertThat(resources("21", "Media"))
+                .extracting(media -> media.at("/content/title").asText())
+                .containsExactly("ADT A08 E2");
+    }
 
-            eventually(() -> assertThat(originalOfResult("20")).isEqualTo(large));
-            assertThat(resources("20", "Media")).hasSize(2);
-            OrganizationId insurer = new OrganizationId("insurer");
-            URI api = consortium.addresses().services().get(insurer);
-            assertThat(get(api, insurer, "/v1/cards/" + cardOf("O1")).toString())
-                    .contains("Weber")
-                    .doesNotContain("Media");
-        }
-
-        @Test
-        void erasedEntriesReturnNeitherThroughARetractionNorThroughAnOriginal() throws Exception {
-            send("E1", "ADT^A08", "21", "AL1|1|DA|PEN", "AL1|2|EA|LTX");
-            eventually(() -> assertThat(resources("21", "Media")).hasSize(1));
-            eraseMedicalSection(cardOf("E1"));
-
-            send("E2", "ADT^A08", "21", "AL1|1|FA|NUT");
-            send("E3", "ADT^A08", "21", "AL1|1|DA|PEN", "AL1|2|FA|NUT");
-
-            eventually(() -> assertThat(get(gateways.api(SENDER), SENDER, "/v1/messages?number=E3")
-                            .toString())
-                    .contains("refused", "entry-erased"));
-            eventually(() -> assertThat(allergies("21")).containsExactly("NUT active"));
-            assertThat(resources("21", "Media"))
-                    .extracting(media -> media.at("/content/title").asText())
-                    .containsExactly("ADT A08 E2");
-        }
-
-        @Test
-        void submittedFhirDocumentHasAnOriginalThatDoesNotReturnAfterAnErasure(@TempDir Path folder) throws Exception {
-            String document = """
+    @Test
+    void submittedFhirDocumentHasAnOriginalThatDoesNotReturnAfterAnErasure(@TempDir Path folder) throws Exception {
+        String document = """
         {"resourceType":"Bundle","type":"document","timestamp":"2026-01-01T10:00:00Z","entry":[
          {"fullUrl":"https://ehr.example/Composition/c",
           "resource":{"resourceType":"Composition","subject":{"reference":"Patient/p"}}},
          {"fullUrl":"https://ehr.example/Patient/p",
           "resource":{"resourceType":"Patient","identifier":[{"system":"urn:x","value":"25"}]}}]}
         """;
-            Path file = Files.writeString(folder.resolve("summary.json"), document);
-            String card = CommandResult.runIn(consortium.files(), "submit", file.toString())
-                    .is(0, "the original is DocumentReference/")
-                    .card();
-            eventually(() -> assertThat(resources("25", "DocumentReference").toString())
-                    .contains(Base64.getEncoder().encodeToString(document.getBytes(UTF_8))));
-            eraseMedicalSection(card);
+        Path file = Files.writeString(folder.resolve("summary.json"), document);
+        String card = CommandResult.runIn(consortium.files(), "submit", file.toString())
+                .is(0, "the original is DocumentReference/")
+                .card();
+        eventually(() -> assertThat(resources("25", "DocumentReference").toString())
+                .contains(Base64.getEncoder().encodeToString(document.getBytes(UTF_8))));
+        eraseMedicalSection(card);
 
-            Files.writeString(file, document.replace("2026-01-01", "2026-02-02"));
+        Files.writeString(file, document.replace("2026-01-01", "2026-02-02"));
 
-            CommandResult.runIn(consortium.files(), "submit", file.toString())
-                    .is(1, "entry-erased", "the original is not stored");
-            assertThat(resources("25", "DocumentReference")).isEmpty();
-        }
+        CommandResult.runIn(consortium.files(), "submit", file.toString())
+                .is(1, "entry-erased", "the original is not stored");
+        assertThat(resources("25", "DocumentReference")).isEmpty();
+    }
 
-        @Test
-        void afterAMergeAReportIsStillCanceledButTheOtherCardKeepsItsAllergies() throws Exception {
-            send("L1", "ADT^A08", "22", "AL1|1|DA|PEN");
-            send("L2", "ORU^R01", "22", ORDER, "OBX|1|NM|K||7.9||||||P");
-            send("L3", "ADT^A08", "23", "AL1|1|FA|NUT");
-            send("L4", "ADT^A40", "23", "MRG|22^^^&2.999.1&ISO^MR");
-            send("L5", "ADT^A08", "23", "AL1|1|EA|LTX");
-            String cancellation = send("L6", "ORU^R01", "23", ORDER + "|".repeat(18) + "X");
+    @Test
+    void afterAMergeAReportIsStillCanceledButTheOtherCardKeepsItsAllergies() throws Exception {
+        send("L1", "ADT^A08", "22", "AL1|1|DA|PEN");
+        send("L2", "ORU^R01", "22", ORDER, "OBX|1|NM|K||7.9||||||P");
+        send("L3", "ADT^A08", "23", "AL1|1|FA|NUT");
+        send("L4", "ADT^A40", "23", "MRG|22^^^&2.999.1&ISO^MR");
+        send("L5", "ADT^A08", "23", "AL1|1|EA|LTX");
+        String cancellation = send("L6", "ORU^R01", "23", ORDER + "|".repeat(18) + "X");
 
-            eventually(() -> assertThat(originalOfResult("23")).isEqualTo(cancellation));
-            assertThat(all("23", "Observation", "status")).containsExactly("cancelled");
-            assertThat(all("23", "DiagnosticReport", "status")).containsExactly("cancelled");
-            assertThat(allergies("23")).containsExactlyInAnyOrder("PEN active", "NUT active uncertain", "LTX active");
-        }
+        eventually(() -> assertThat(originalOfResult("23")).isEqualTo(cancellation));
+        assertThat(all("23", "Observation", "status")).containsExactly("cancelled");
+        assertThat(all("23", "DiagnosticReport", "status")).containsExactly("cancelled");
+        assertThat(allergies("23")).containsExactlyInAnyOrder("PEN active", "NUT active uncertain", "LTX active");
     }
 
     private static List<String> allergies(String identifier) throws Exception {

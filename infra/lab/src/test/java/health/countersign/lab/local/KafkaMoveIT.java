@@ -78,7 +78,6 @@ class KafkaMoveIT {
         drill = new DrillConsortium(root, old.bootstrapServers(), ledger, Optional.empty());
         cleanup.push(drill::close);
         drill.start(Stream.concat(MOVING.stream(), Stream.of(LATE)).toList());
-        FirstAmendmentSubmitter.apply(drill.files);
     }
 
     @AfterEach
@@ -113,7 +112,7 @@ class KafkaMoveIT {
         drill.start(MOVING);
         drill.as(SHUT_OUT, MOVE).is(ExitCode.OK, "the move is in effect");
 
-        drill.awaitVersion(LATE, 3);
+        drill.awaitVersion(LATE, 2);
         drill.as(LATE, MOVE).is(ExitCode.NO, "is connected to the Kafka cluster " + old.clusterId());
         drill.start(List.of(LATE));
         MEMBERS.forEach(member -> drill.as(member, MOVE).ok());

@@ -144,7 +144,7 @@ class LedgerRebuildIT {
         MEMBERS.subList(0, 3)
                 .forEach(member -> drill.as(member, "agree @data/amendment.json --fingerprint " + fingerprint)
                         .ok());
-        drill.awaitVersion(AUTHOR, 3);
+        drill.awaitVersion(AUTHOR, 2);
 
         drill.awaitEntries(BEHIND, card, "before-the-loss", "pending-at-the-loss");
         drill.awaitEntries(AUTHOR, card, "before-the-loss", "pending-at-the-loss");
@@ -153,14 +153,13 @@ class LedgerRebuildIT {
         assertThat(verifyWithBoth("old.zip"))
                 .anyMatch(line -> line.contains("valid blocks") && !line.contains("rebuilt"));
         assertThat(verifyWithBoth("new.zip"))
-                .anyMatch(line -> line.contains("rebuilt, so block times before version 3"));
+                .anyMatch(line -> line.contains("rebuilt, so block times before version 2"));
     }
 
     private void found(LedgerAddress ledger, Optional<BlockchainTrustAnchor> chain) throws IOException {
         drill = new DrillConsortium(root, kafka, ledger, chain);
         cleanup.push(drill::close);
         drill.start(Stream.concat(MEMBERS.stream(), VALIDATOR.stream()).toList());
-        FirstAmendmentSubmitter.apply(drill.files);
     }
 
     /** Raises the ledger's height with other assets, so that the rebuilt ledger has lower heights than the lost one. */

@@ -16,7 +16,6 @@ import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.ConsortiumFixtures;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.auth.SmartSettings;
 import health.countersign.platform.http.Chromium;
@@ -79,19 +78,16 @@ class LocalIdentityProviderIT {
                 Optional.of(identityProvider.address().resolve("/authorize")),
                 Set.of(),
                 Optional.of("records"),
-                "cards:read",
+                Optional.of("cards:read"),
                 endSessionEndpoint,
                 Duration.ofHours(1));
         Router router = Router.router(vertx);
-        new RecordPage(
-                        CLINIC,
-                        Optional.of(new SmartConfiguration("local", Optional.empty(), smart)),
-                        PrivacyMode.STRICT)
-                .mount(router);
+        new RecordPage(CLINIC, Optional.of(new SmartConfiguration("local", Optional.empty(), smart))).mount(router);
         router.get("/v1/consortium").handler(context -> {
             callers.add(context.request().getHeader("authorization"));
             context.json(new JsonObject(folder.consortium().tree()));
         });
+        router.get("/v1/consortium/amendments").handler(context -> context.json(json("{amendments: []}")));
         router.get("/fhir/Patient/amy")
                 .handler(context -> context.json(
                         json("{resourceType: 'Patient', id: 'amy', name: [{family: 'Baxter', given: ['Amy']}]}")));

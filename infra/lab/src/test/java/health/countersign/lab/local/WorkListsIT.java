@@ -68,7 +68,6 @@ class WorkListsIT {
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         consortium = ConsortiumFixtures.startLocal(
                 files, FoundingTerms.localExample().withLanes(1));
-        FirstAmendmentSubmitter.apply(files);
         gateways = new LocalGatewayRunner(files, false, Optional.empty());
         gateways.start(List.of(HOSPITAL.value(), OTHER.value(), BILLING.value()));
     }

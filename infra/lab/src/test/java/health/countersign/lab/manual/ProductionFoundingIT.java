@@ -1,5 +1,6 @@
 package health.countersign.lab.manual;
 
+import static health.countersign.lab.manual.ManualPage.AMENDMENTS;
 import static health.countersign.lab.manual.ManualPage.FOUNDING;
 import static health.countersign.lab.manual.ManualPage.KAFKA;
 import static health.countersign.lab.manual.NodeOperator.TIMEOUT;
@@ -78,7 +79,6 @@ class ProductionFoundingIT {
 
         assertThat(checkInstallation("First")).contains("signed by more than two thirds of 3 validators");
 
-        agree(ward.run(FOUNDING.block("founding-amend")), founders, 2);
         ward.run("mv check.zip before.zip");
         NodeOperator hospice = addFourthNode();
         nodes.get(2).stop();
@@ -197,7 +197,7 @@ class ProductionFoundingIT {
     private NodeOperator addFourthNode() {
         NodeOperator hospice = new NodeOperator(machines.add("hospice"), mongoDb.uri() + "/hospice");
         hospice.join(nodes);
-        agree(nodes.get(0).run("validators-amend"), founders.subList(0, 2), 3);
+        agree(nodes.get(0).run("validators-amend"), founders.subList(0, 2), 2);
         checkInstallation("Second"); // Packs also verify between the amendment and the election.
         NodeOperator.elect(nodes);
         return hospice;
@@ -207,10 +207,10 @@ class ProductionFoundingIT {
     private static void agree(String draft, List<OperatorMachine> signers, int version) {
         String fingerprint = find(FINGERPRINT, draft);
         signers.forEach(signer -> signer.set("FINGERPRINT", fingerprint));
-        signers.get(0).run(FOUNDING.block("founding-agree-first"));
+        signers.get(0).run(AMENDMENTS.block("agree-first"));
         for (OperatorMachine signer : signers.subList(1, signers.size())) {
             awaitConsortiumStatus(signer, fingerprint);
-            signer.run(FOUNDING.block("founding-agree"));
+            signer.run(AMENDMENTS.block("agree"));
         }
         awaitConsortiumStatus(signers.get(0), "All lanes are at version " + version);
     }

@@ -18,7 +18,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
 import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.lab.cluster.ProgramProcess;
-import health.countersign.lab.local.FirstAmendmentSubmitter;
 import health.countersign.lab.local.LocalConsortium;
 import health.countersign.lab.local.LocalGatewayRunner;
 import health.countersign.lab.run.LabProgramKind;
@@ -64,7 +63,6 @@ class SubscriptionsIT {
         endpoints = new EndpointStub();
         consortium = ConsortiumFixtures.startLocal(
                 files, FoundingTerms.localExample().withLanes(1));
-        FirstAmendmentSubmitter.apply(files);
         gateway = startGatewayProcess(files);
         payerGateway = new LocalGatewayRunner(files, false, Optional.empty());
         payerGateway.start(List.of(PAYER.value()));

@@ -22,6 +22,7 @@ record AccountScenario(BilledCard card) {
         scenario.payAsCrossover();
         scenario.cancelResponse();
         scenario.appealAndWriteOff();
+        scenario.billPrescription();
         return scenario;
     }
 
@@ -65,29 +66,21 @@ record AccountScenario(BilledCard card) {
                         dollars(45)));
     }
 
-    /**
-     * Bills a drug. The claim names no visit, and cites the prescription.
-     *
-     * @param isFromVisit whether the prescription belongs to a visit, which release 0.4.0 requires of its own claims
-     */
-    AccountScenario billPrescription(boolean isFromVisit) {
+    /** Bills a drug. The claim names no visit, and cites the prescription. */
+    private void billPrescription() {
         JsonObject prescription = json("""
                 {resourceType: 'MedicationRequest', id: 'prescription', status: 'active', intent: 'order',
                  subject: {reference: ?}, medicationCodeableConcept: {text: 'Metformin 500 mg'}}
                 """, "Patient/" + card.card().patient());
-        if (isFromVisit) {
-            prescription.put("encounter", JsonObject.of("reference", "Encounter/visit-1"));
-        }
         card.commit(card.provider(), prescription);
         card.commit(card.provider(), card.claim("drug", 1).mergeIn(json("""
                 {type: {coding: [{system: 'http://terminology.hl7.org/CodeSystem/claim-type', code: 'pharmacy'}]},
                  provider: {display: 'a pharmacy'}, prescription: {reference: 'MedicationRequest/prescription'},
                  item: [{sequence: 1, productOrService: {text: 'Metformin 500 mg'}, servicedDate: '2024-05-01'}]}
                 """)));
-        return this;
     }
 
-    /** Asserts the accounts at a party that runs the current release. */
+    /** Asserts the accounts at a party. */
     void assertAccounts(MemberApiDriver member) {
         card.assertAccounts(
                 member,

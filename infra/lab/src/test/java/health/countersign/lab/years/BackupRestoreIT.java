@@ -86,7 +86,6 @@ class BackupRestoreIT {
                 MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure)) {
             consortium = founded;
             consortium.found();
-            consortium.amend("ward", "", FOUNDER, "lab");
             consortium.join(NEWCOMER, "lab");
             ward = consortium.driver("ward");
             consortium.succeed("keys generate-backup --out @recipient --offline @identity");

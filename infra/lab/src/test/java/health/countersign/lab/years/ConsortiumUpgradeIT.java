@@ -32,10 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Follows the upgrade steps of docs/how-to/upgrade.md for a consortium that an earlier release has founded. All three
- * organizations submit changes throughout, and one subscriber follows the event stream.
- */
+/** Follows the upgrade steps of docs/how-to/upgrade.md for a consortium that an earlier release has founded. */
 @LongRunning
 class ConsortiumUpgradeIT {
     private static final int CHANGES_PER_STEP = 5;
@@ -72,27 +69,10 @@ class ConsortiumUpgradeIT {
         await(vertx.close());
     }
 
+    /** All three organizations submit changes throughout, and one subscriber follows the event stream. */
     @Test
-    void upgradeFrom030UnderLoadLosesNothingAndOldClientsKeepWorking() throws Exception {
-        found("9781805c");
-        startEarlierRelease();
-        startLoad();
-
-        upgradeValidatorsAndWard();
-        upgrade("lab", LabProgramKind.MEDICAL);
-        upgrade("clinic", LabProgramKind.MEDICAL);
-        enableNewFeatures("relocation");
-
-        assertOldClientsWork();
-        assertNothingLost();
-        assertPacksAndLedgerVerify();
-    }
-
-    @Test
-    void upgradeFrom040UnderLoadLosesNothingAndOldClientsKeepWorking(@TempDir Path postgresDirectory) throws Exception {
-        found("41ea2709", "billing", "insurance");
-        addPostgresAndGateways(postgresDirectory);
-        startEarlierRelease();
+    void rollingUpgradeUnderLoadLosesNothingAndOldClientsKeepWorking(@TempDir Path postgresDirectory) throws Exception {
+        startEarlierRelease(EarlierRelease.PREVIOUS, postgresDirectory);
         recordSharingRules();
         for (String id : WITH_POSTGRES_AND_GATEWAY) {
             gateways.put(id, new GatewayUpgradeScenario(consortium, release, rollout, id));
@@ -104,14 +84,14 @@ class ConsortiumUpgradeIT {
         upgradeValidatorsAndWard();
         assertGatewaysAndSharingRulesWork();
         gateways.get("ward").upgrade();
-        new KilledServiceScenario(consortium, rollout, "lab").killAndUpgrade();
+        rollout.process("lab", LabProgramKind.MEDICAL).kill();
+        consortium.start("lab", LabProgramKind.MEDICAL).awaitReady();
         awaitMoreChanges();
         assertGatewaysAndSharingRulesWork();
         upgrade("clinic", LabProgramKind.MEDICAL);
         gateways.get("clinic").upgrade();
         assertGatewaysAndSharingRulesWork();
-        enableNewFeatures("large-claims");
-        assertGatewaysAndSharingRulesWork();
+        assertThat(consortiumStatus()).doesNotContain("not enabled");
 
         assertOldClientsWork();
         assertNothingLost();
@@ -121,25 +101,49 @@ class ConsortiumUpgradeIT {
         assertPacksAndLedgerVerify();
     }
 
-    private void found(String commit, String... moreSections) {
+    /** The programs of 0.4.0 never run beside the current ones. Their data includes PostgreSQL databases. */
+    @Test
+    void dataOf040OpensWhenAllMembersUpgradeTogether(@TempDir Path postgresDirectory) throws Exception {
+        startEarlierRelease("41ea2709", postgresDirectory);
+        recordSharingRules();
+        MemberApiDriver lab = consortium.driver("lab");
+        BackgroundSubmitter submitter = new BackgroundSubmitter(lab, lab.open());
+        load.put("lab", submitter);
+        awaitMoreChanges();
+        KilledServiceScenario killed = new KilledServiceScenario(consortium, rollout, "lab");
+        killed.kill();
+        submitter.close();
+        WITH_POSTGRES_AND_GATEWAY.forEach(id -> rollout.stop(id, LabProgramKind.MEDICAL));
+        FOUNDERS.forEach(id -> rollout.stop(id, LabProgramKind.VALIDATOR));
+        rollout.stop("ward", LabProgramKind.NOTIFICATION);
+
+        killed.startCurrentRelease();
+        WITH_POSTGRES_AND_GATEWAY.forEach(
+                id -> consortium.start(id, LabProgramKind.MEDICAL).awaitReady());
+        consortium.start("lab", LabProgramKind.VALIDATOR).awaitReady();
+        assertThat(consortiumStatus()).contains("not enabled", "large-claims");
+        // Two signatures are a majority, so the amendment could take effect before a third member signs it.
+        consortium.amend("ward", "", "clinic");
+        consortium.awaitVersion("clinic");
+
+        submitter.accepted().forEach(lab::awaitCommitted);
+        assertGatewaysAndSharingRulesWork();
+        consortium.succeed("verify --consortium @lab/consortium.json --ledger " + infrastructure.ledger());
+    }
+
+    private void startEarlierRelease(String commit, Path postgresDirectory) throws IOException {
         LogConfigurator.quiet(false);
         consortium = new MultiHostConsortium(root, infrastructure);
         release = new EarlierRelease(commit);
         rollout = new UpgradeRollout(consortium, release);
-        rollout.found(moreSections);
-    }
-
-    private void addPostgresAndGateways(Path postgresDirectory) throws IOException {
+        rollout.found("billing", "insurance");
         postgres = TestPrerequisiteCheck.require(() -> PostgresServer.start(postgresDirectory));
         for (String id : WITH_POSTGRES_AND_GATEWAY) {
             rollout.usePostgres(id, postgres);
             release.succeed(root, "consortium add-gateway %s --dir @%s".formatted(id, id));
         }
-    }
-
-    private void startEarlierRelease() throws IOException {
         rollout.startPrograms(infrastructure);
-        enableFeaturesOfEarlierRelease();
+        rollout.enableFeatures();
     }
 
     /** Gives each organization each role once, so that both releases and both databases write and read. */
@@ -158,24 +162,6 @@ class ConsortiumUpgradeIT {
         sharingRules.forEach(rules -> checks.add(rules::assertEnforced));
         gateways.values().forEach(gateway -> checks.add(gateway::assertDelivers));
         checks.stream().map(CompletableFuture::runAsync).toList().forEach(CompletableFuture::join);
-    }
-
-    private void enableFeaturesOfEarlierRelease() {
-        String fingerprint =
-                release.succeed(root, "consortium amend --dir @ward").fingerprint();
-        FOUNDERS.forEach(id -> release.succeed(
-                root, "consortium agree @ward/amendment.json --dir @%s --fingerprint %s".formatted(id, fingerprint)));
-        consortium.awaitNextVersion();
-        FOUNDERS.forEach(consortium::awaitVersion);
-    }
-
-    private void enableNewFeatures(String newFeature) {
-        assertThat(consortiumStatus()).contains("not enabled", newFeature);
-        // Two signatures are a majority, so the amendment could take effect before a third member signs it.
-        consortium.amend("ward", "", "clinic");
-        consortium.awaitVersion("clinic");
-        assertThat(consortiumStatus()).doesNotContain("not enabled");
-        awaitMoreChanges();
     }
 
     /** Starts the load, checks the clients against the earlier release, and exports a pack with it. */

@@ -61,8 +61,6 @@ class DisasterDrillIT {
                 MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure)) {
             consortium = founded;
             consortium.found();
-            consortium.amend(HOLDER, "", VICTIM, "lab");
-            consortium.awaitVersion(VICTIM);
             victim = consortium.driver(VICTIM);
             Card early = victim.open();
             writeEveryKind(early);

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 /** Builds an earlier release from its Git commit, and runs its programs in place of the current ones. */
 final class EarlierRelease implements AutoCloseable {
+    /** The commit of release 0.5.0, the only release whose programs may run beside the current ones. */
+    static final String PREVIOUS = "ab3dc195";
 
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
     private static final Pattern JAVA_BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -64,19 +66,6 @@ final class EarlierRelease implements AutoCloseable {
                 service.toString(),
                 notification.toString(),
                 token);
-    }
-
-    /** Restarts an organization's service with this release, keeping its database. */
-    DetachedProcess downgrade(MultiHostConsortium consortium, String id) {
-        consortium.service(id).process().terminate(MultiHostConsortium.TIMEOUT);
-        DetachedProcess service = start(consortium, id, LabProgramKind.MEDICAL);
-        service.await("was ready", MultiHostConsortium.TIMEOUT, consortium.service(id)::isReady);
-        return service;
-    }
-
-    /** Starts one of an organization's programs with this release. */
-    DetachedProcess start(MultiHostConsortium consortium, String id, LabProgramKind program) {
-        return start(program, consortium.settings(id, program), consortium.path("logs"));
     }
 
     /** Starts a program with this release, without waiting until it is ready. */

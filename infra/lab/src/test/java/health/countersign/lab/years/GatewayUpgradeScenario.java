@@ -45,7 +45,7 @@ final class GatewayUpgradeScenario implements AutoCloseable {
      * Upgrades the gateway, after its service. The service is suspended while the earlier gateway stops, so that the
      * gateway leaves acknowledged messages behind, and does not learn the outcome of its last requests.
      */
-    void upgrade() {
+    void upgrade() throws IOException {
         assertThat(states("x12")).contains("waiting", "delivered");
         DetachedProcess service = consortium.service(gateway.id()).process();
         service.pause();
@@ -53,7 +53,7 @@ final class GatewayUpgradeScenario implements AutoCloseable {
         results.awaitNewMessage();
         rollout.stop(gateway.id(), LabProgramKind.GATEWAY);
         service.resume();
-        consortium.start(gateway.id(), LabProgramKind.GATEWAY).awaitReady();
+        rollout.startCurrentGateway(gateway.id());
         claims.recordVisit(dayOfWaitingClaim);
         // Nothing is resent yet, because a resend would hide the loss of a message.
         List<String> acknowledged = results.acknowledgedControlIds();

@@ -112,7 +112,7 @@ class KeyServiceIT {
         consortium = new MultiHostConsortium(root, infrastructure);
         consortium.filterCommands(this::withKeyService);
         consortium.found();
-        consortium.amend("ward", "", CLINIC, "lab");
+        consortium.amend("ward", "--withheld-entries hide", CLINIC, "lab");
         clinic = consortium.driver(CLINIC);
         lab = consortium.driver("lab");
         shared = clinic.open();
@@ -163,7 +163,10 @@ class KeyServiceIT {
             other.requireNothingLost(clinic);
         }
         assertThat(keyFile("later.key")).content().doesNotContain("private");
-        assertThat(management("/metrics")).containsPattern("countersign_signing_seconds_count [1-9]");
+        assertThat(management("/metrics"))
+                .containsPattern("countersign_signing_seconds_count [1-9]")
+                .containsPattern("countersign_vault_token_remaining_seconds [1-9]")
+                .containsPattern("countersign_vault_token_lifetime_seconds [1-9]");
         assertThat(keysCheck(CLINIC)).contains("keys protect");
     }
 

@@ -54,7 +54,6 @@ class KeyServiceSpeedIT {
                 consortium.service(id).restart();
             }
             PARTIES.forEach(id -> consortium.service(id).awaitReady());
-            consortium.amend("ward", "", "clinic", "lab");
 
             measure(consortium, "warm-up", vault.option());
             double withFiles = 0;

@@ -22,10 +22,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.apache.commons.io.file.PathUtils;
 
-/**
- * Kills a service of release 0.4.0 while its write journal has proposals that SQLite has not committed, and then
- * upgrades it.
- */
+/** Kills a service of release 0.4.0 while its write journal has proposals that SQLite has not committed. */
 record KilledServiceScenario(MultiHostConsortium consortium, UpgradeRollout rollout, String id) {
     private static final String DATABASE = "view.db";
     private static final String JOURNAL = "view.db-latest";
@@ -33,11 +30,15 @@ record KilledServiceScenario(MultiHostConsortium consortium, UpgradeRollout roll
     /** Each group of statements in the journal starts with its length, a checksum and a commit number. */
     private static final int HEADER_BYTES = 16;
 
-    void killAndUpgrade() throws IOException, SQLException {
+    void kill() throws IOException, SQLException {
         DetachedProcess service = rollout.process(id, LabProgramKind.MEDICAL);
         until(() -> pauseIfProposalIsUncommitted(service));
         service.kill();
         assertCopyRecoversProposals();
+    }
+
+    /** Starts the current release on the killed service's files. */
+    void startCurrentRelease() {
         consortium.start(id, LabProgramKind.MEDICAL).awaitReady();
         assertThat(original().resolve(JOURNAL)).isEmptyFile();
     }

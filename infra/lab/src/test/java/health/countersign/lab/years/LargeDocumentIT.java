@@ -60,7 +60,6 @@ class LargeDocumentIT {
                 MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure)) {
             consortium = founded;
             consortium.found();
-            consortium.amend("ward", "", "clinic", "lab");
             Card card = consortium.driver("ward").open();
             upload();
             createDocumentReference(card);

@@ -10,7 +10,6 @@ import health.countersign.lab.cluster.ProgramProcess;
 import health.countersign.lab.cluster.ProgramProcess.Program;
 import health.countersign.lab.run.LabProgramKind;
 import health.countersign.platform.access.Principal;
-import health.countersign.processes.DetachedProcess;
 import health.countersign.processes.FreePortAllocator;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,6 +125,11 @@ final class MultiHostConsortium implements AutoCloseable {
             cli.apply("consortium finish @%s %s --port %d %s"
                             .formatted(id, file, driver(id).port(), infrastructure.addressOptions()))
                     .ok();
+            // A hospital that is also an insurer runs the same service here as the other members.
+            Path insurance = settings(id, LabProgramKind.INSURANCE);
+            if (Files.exists(insurance)) {
+                Uncheck.get(() -> Files.move(insurance, settings(id, LabProgramKind.MEDICAL)));
+            }
         }
     }
 
@@ -144,10 +148,6 @@ final class MultiHostConsortium implements AutoCloseable {
      */
     private void completeSettings(String id) throws IOException {
         Files.delete(settings(id, LabProgramKind.NOTIFICATION));
-        // A hospital that is also an insurer runs the same service here as the other members.
-        if (Files.exists(settings(id, LabProgramKind.INSURANCE))) {
-            Files.move(settings(id, LabProgramKind.INSURANCE), settings(id, LabProgramKind.MEDICAL));
-        }
         for (LabProgramKind program : List.of(LabProgramKind.MEDICAL, LabProgramKind.VALIDATOR)) {
             boolean service = program == LabProgramKind.MEDICAL;
             ObjectNode tree = (ObjectNode) YAML.readTree(settings(id, program).toFile());
@@ -166,14 +166,6 @@ final class MultiHostConsortium implements AutoCloseable {
             }
             YAML.writeValue(settings(id, program).toFile(), tree);
         }
-    }
-
-    /** Removes {@code auth.privacy} from a service's settings, because earlier releases reject unknown settings. */
-    void removePrivacySetting(String id) throws IOException {
-        Path file = settings(id, LabProgramKind.MEDICAL);
-        ObjectNode tree = (ObjectNode) YAML.readTree(file.toFile());
-        tree.withObject("/auth").remove("privacy");
-        YAML.writeValue(file.toFile(), tree);
     }
 
     Path settings(String id, LabProgramKind program) {
@@ -202,13 +194,6 @@ final class MultiHostConsortium implements AutoCloseable {
     /** Returns the processes of all organizations. */
     List<ProgramProcess> programs() {
         return List.copyOf(programs.values());
-    }
-
-    /** Stops the process of an earlier release, and restarts the organization's service with the current one. */
-    void upgrade(String id, DetachedProcess earlier) {
-        earlier.terminate(TIMEOUT);
-        service(id).restart();
-        service(id).awaitReady();
     }
 
     /**

@@ -8,16 +8,17 @@ import health.countersign.app.console.LogConfigurator;
 import health.countersign.client.Change;
 import health.countersign.lab.SampleCheck;
 import health.countersign.lab.attack.FhirSamples;
-import health.countersign.lab.run.LabProgramKind;
 import health.countersign.lab.years.MemberApiDriver.Card;
 import health.countersign.lab.years.MemberApiDriver.ServiceResponse;
-import health.countersign.processes.DetachedProcess;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,90 +30,71 @@ class RollingUpgradeIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;
 
+    private final ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
+    private final EarlierRelease release = new EarlierRelease(EarlierRelease.PREVIOUS);
+
     private MultiHostConsortium consortium;
+    private UpgradeRollout rollout;
     private MemberApiDriver ward;
     private MemberApiDriver lab;
     private MemberApiDriver clinic;
 
-    /** Release 0.3.0 preceded restrictions on sharing. */
-    @Test
-    void bothReleasesWorkTogetherAndARecordedDenialIsEnforcedAfterTheUpgrade() throws Exception {
+    @BeforeEach
+    void startPreviousRelease() throws IOException {
         LogConfigurator.quiet(false);
-        try (ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
-                MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure);
-                EarlierRelease release = new EarlierRelease("9781805c")) {
-            found(founded);
-            consortium.removePrivacySetting("clinic");
-            DetachedProcess old = release.downgrade(consortium, "clinic");
-            DetachedProcess validator = release.start(consortium, "clinic", LabProgramKind.VALIDATOR);
-            enableFeaturesOf(release);
-
-            Card shared = countersignInBothDirections();
-            openInEmergencies(shared);
-            Card denied = recordDenial();
-            List<ClaimLifeCycleScenario> claims = billInBothDirections();
-
-            String second = consortium.propose("ward", "").fingerprint();
-            String signing = "consortium agree @ward/amendment.json --dir @clinic --fingerprint " + second;
-            assertThat(consortium.run(signing).text()).contains("amendment not signed");
-            validator.terminate(MultiHostConsortium.TIMEOUT);
-            consortium.upgrade("clinic", old);
-            consortium.succeed(signing);
-            consortium.awaitNextVersion();
-
-            assertClinicIsExcluded(denied);
-            assertClinicWorksAfterUpgrade(shared, claims, infrastructure);
-        }
-    }
-
-    @Test
-    void release040WorksWithTheCurrentRelease() throws Exception {
-        LogConfigurator.quiet(false);
-        try (ScenarioInfrastructure infrastructure = new EmbeddedScenarioInfrastructure();
-                MultiHostConsortium founded = new MultiHostConsortium(root, infrastructure);
-                EarlierRelease release = new EarlierRelease("41ea2709")) {
-            founded.makeWardAnInsurer();
-            found(founded);
-            DetachedProcess old = release.downgrade(consortium, "clinic");
-            DetachedProcess validator = release.start(consortium, "clinic", LabProgramKind.VALIDATOR);
-            enableFeaturesOf(release);
-
-            Card shared = countersignInBothDirections();
-            openInEmergencies(shared);
-            List<ClaimLifeCycleScenario> claims = billInBothDirections();
-            List<AccountScenario> accounts = List.of(
-                    AccountScenario.run(clinic, ward).billPrescription(true),
-                    AccountScenario.run(ward, clinic).billPrescription(false));
-            accounts.forEach(scenario -> scenario.assertAccounts(ward));
-            assertCheckIsRefused();
-
-            validator.terminate(MultiHostConsortium.TIMEOUT);
-            consortium.upgrade("clinic", old);
-
-            accounts.forEach(scenario -> scenario.assertAccounts(clinic));
-            assertCheckIsRefused();
-            consortium.amend("ward", "", "clinic");
-            consortium.awaitVersion("clinic");
-
-            assertCheckIsStored();
-            assertClinicWorksAfterUpgrade(shared, claims, infrastructure);
-        }
-    }
-
-    private void found(MultiHostConsortium founded) throws IOException {
-        consortium = founded;
-        consortium.found("billing", "insurance");
+        consortium = new MultiHostConsortium(root, infrastructure);
+        consortium.makeWardAnInsurer();
+        rollout = new UpgradeRollout(consortium, release);
+        rollout.found("billing", "insurance");
+        rollout.startPrograms(infrastructure);
         ward = consortium.driver("ward");
         lab = consortium.driver("lab");
         clinic = consortium.driver("clinic");
     }
 
-    private void enableFeaturesOf(EarlierRelease release) {
-        String first = release.succeed(root, "consortium amend --dir @ward").fingerprint();
-        consortium.succeed("consortium agree @ward/amendment.json --dir @ward --fingerprint " + first);
-        consortium.agree(first, "lab", "clinic");
-        consortium.awaitNextVersion();
-        consortium.awaitVersion("clinic");
+    @AfterEach
+    void stopPrograms() {
+        release.close();
+        consortium.close();
+        infrastructure.close();
+    }
+
+    @Test
+    void bothReleasesWorkTogetherAndAServiceCanBeDowngraded() throws Exception {
+        rollout.enableFeatures();
+        Card denied = recordNestedDenial();
+        rollout.upgrade("ward");
+        rollout.upgrade("lab");
+
+        assertClinicIsExcluded(denied);
+        Card shared = countersignInBothDirections();
+        openInEmergencies(shared);
+        List<ClaimLifeCycleScenario> claims = billInBothDirections();
+        List<AccountScenario> accounts = List.of(AccountScenario.run(clinic, ward), AccountScenario.run(ward, clinic));
+        accounts.forEach(scenario -> scenario.assertAccounts(ward));
+        assertCheckIsStored();
+
+        rollout.upgrade("clinic");
+        accounts.forEach(scenario -> scenario.assertAccounts(clinic));
+        assertClinicWorks(shared, claims);
+
+        rollout.downgradeService("clinic");
+        assertClinicWorks(shared, claims);
+    }
+
+    @Test
+    void upgradedMemberOnlyReadsAndCountersignsUntilAllFeaturesAreEnabled() {
+        Card card = ward.open("clinic", "ward");
+        rollout.upgrade("ward");
+
+        ward.awaitEntries(card, clinic.addObservation(card));
+        ServiceResponse refusal =
+                ward.submit(card.path() + "/changes", FhirSamples.observation("early", card.patient(), 70));
+        assertThat(refusal.body()).contains("amendment-missing", "countersign consortium amend");
+
+        consortium.amend("ward", "", "lab", "clinic");
+        clinic.awaitEntries(card, ward.addObservation(card));
+        assertThat(clinic.get(card.path()).body()).doesNotContain("early");
     }
 
     /** Returns a card on which each change needs the approval of the other release. */
@@ -146,12 +128,6 @@ class RollingUpgradeIT {
         return List.of(ClaimLifeCycleScenario.run(clinic, ward, ward), ClaimLifeCycleScenario.run(ward, clinic, ward));
     }
 
-    private void assertCheckIsRefused() {
-        ServiceResponse response = sendCheck();
-        assertThat(response.status()).as(response.body()).isEqualTo(422);
-        assertThat(response.body()).contains("amendment-missing");
-    }
-
     private void assertCheckIsStored() {
         ServiceResponse response = until(this::sendCheck, each -> each.status() != 202 && each.status() != 503);
         assertThat(response.status()).as(response.body()).isEqualTo(200);
@@ -164,19 +140,19 @@ class RollingUpgradeIT {
         return ward.put(SampleCheck.PATH, SampleCheck.body("clinic", "clinic"));
     }
 
-    private void assertClinicWorksAfterUpgrade(
-            Card shared, List<ClaimLifeCycleScenario> claims, ScenarioInfrastructure infrastructure) {
+    private void assertClinicWorks(Card shared, List<ClaimLifeCycleScenario> claims) {
         claims.forEach(scenario -> List.of(clinic, ward).forEach(scenario::assertFinalStates));
         ward.awaitEntries(shared, clinic.addObservation(shared));
         consortium.succeed("verify --consortium @lab/consortium.json --ledger " + infrastructure.ledger());
     }
 
-    /** Returns a card with a Consent that denies access to the clinic, but is not enforced yet. */
-    private Card recordDenial() {
+    /** Returns a card with a nested denial of the clinic, which the previous release does not enforce. */
+    private Card recordNestedDenial() {
         Card card = ward.open("clinic", "lab", "ward");
         JsonObject denial =
                 new JsonObject(Buffer.buffer(FhirSamples.consent("denial", card.patient(), "clinic", "active")));
-        denial.getJsonObject("provision").put("type", "deny");
+        JsonObject nested = denial.getJsonObject("provision").put("type", "deny");
+        denial.put("provision", JsonObject.of("provision", JsonArray.of(nested)));
         ward.commit(card, Change.of("denied").entry(denial.toBuffer().getBytes()));
         clinic.awaitEntries(card, ward.addObservation(card), "recorded-not-enforced");
         return card;

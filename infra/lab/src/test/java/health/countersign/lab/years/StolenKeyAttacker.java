@@ -16,7 +16,6 @@ import health.countersign.member.submit.BilledCare;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submission;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.operations.WallClock;
@@ -77,7 +76,7 @@ final class StolenKeyAttacker {
             ProposalSigner signer = new ProposalSigner(
                     self,
                     new ParsedEntryCache(),
-                    new SecurityLabelPolicy(RuleSet.of(RuleSettings.defaults()), PrivacyMode.STRICT),
+                    new SecurityLabelPolicy(RuleSet.of(RuleSettings.defaults())),
                     WallClock.system(),
                     () -> Instant.EPOCH);
             proposal = view.write(session ->

@@ -94,7 +94,6 @@ class TenYearsIT {
         withoutHistory = ward.open();
         String sharedEntry = ward.addObservation(withHistory);
         hiddenEntry = ward.addObservation(withoutHistory);
-        consortium.amend("ward", "", "clinic", "lab");
         Card directory = new Card(CardId.directoryOf(new OrganizationId("ward")).value(), "");
         ward.commit(
                 directory,
@@ -226,7 +225,7 @@ class TenYearsIT {
                 .isEqualTo(403);
         infrastructure.grantAcls(consortium);
         assertThat(consortium.succeed("consortium status --dir @hospice").text())
-                .contains("All lanes are at version 13", "signed by 2 of (hospice, lab, ward)")
+                .contains("All lanes are at version 12", "signed by 2 of (hospice, lab, ward)")
                 .contains("No pending amendments");
         assertThat(consortium.run("status --dir @ward").text())
                 .contains("hospice", "last seen")

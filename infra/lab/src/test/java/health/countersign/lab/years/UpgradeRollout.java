@@ -86,6 +86,17 @@ final class UpgradeRollout {
         programs.values().forEach(EarlierProgram::awaitReady);
     }
 
+    /** Enables the protocol features of the earlier release with that release's commands. */
+    void enableFeatures() {
+        Path root = consortium.path(".");
+        String fingerprint =
+                release.succeed(root, "consortium amend --dir @ward").fingerprint();
+        FOUNDERS.forEach(id -> release.succeed(
+                root, "consortium agree @ward/amendment.json --dir @%s --fingerprint %s".formatted(id, fingerprint)));
+        consortium.awaitNextVersion();
+        FOUNDERS.forEach(consortium::awaitVersion);
+    }
+
     /** Starts a gateway that {@code consortium add-gateway} has prepared, and waits until it is ready. */
     GatewayPorts startGateway(String id) throws IOException {
         Path settings = consortium.settings(id, LabProgramKind.GATEWAY);
@@ -95,6 +106,15 @@ final class UpgradeRollout {
         start(LabProgramKind.GATEWAY, settings);
         programs.get(settings).awaitReady();
         return ports;
+    }
+
+    /** Starts a stopped gateway with the current release, after the upgrade step that sets the time zone for X12. */
+    void startCurrentGateway(String id) throws IOException {
+        Path settings = consortium.settings(id, LabProgramKind.GATEWAY);
+        ObjectNode tree = (ObjectNode) YAML.readTree(settings.toFile());
+        tree.withObject("/x12").put("zone", "UTC");
+        YAML.writeValue(settings.toFile(), tree);
+        consortium.start(id, LabProgramKind.GATEWAY).awaitReady();
     }
 
     /** Backs up each running organization with the earlier release. */
@@ -116,6 +136,20 @@ final class UpgradeRollout {
     void upgrade(String id, LabProgramKind program) {
         stop(id, program);
         consortium.start(id, program).awaitReady();
+    }
+
+    /** Upgrades an organization's validator and service. */
+    void upgrade(String id) {
+        upgrade(id, LabProgramKind.VALIDATOR);
+        upgrade(id, LabProgramKind.MEDICAL);
+    }
+
+    /** Restarts an upgraded service with the earlier release, and with the database that the upgrade has migrated. */
+    void downgradeService(String id) throws IOException {
+        consortium.service(id).process().terminate(TIMEOUT);
+        Path settings = consortium.settings(id, LabProgramKind.MEDICAL);
+        start(LabProgramKind.MEDICAL, settings);
+        programs.get(settings).awaitReady();
     }
 
     /** Stops a program of the earlier release gracefully. */

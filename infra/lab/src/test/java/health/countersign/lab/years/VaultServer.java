@@ -90,7 +90,10 @@ final class VaultServer implements AutoCloseable {
     }
 
     String token(String policy) {
-        JsonObject request = JsonObject.of("policies", JsonArray.of(policy), "no_default_policy", true);
+        return createToken(JsonObject.of("policies", JsonArray.of(policy), "no_default_policy", true));
+    }
+
+    String createToken(JsonObject request) {
         return administer("POST", "auth/token/create", request)
                 .getJsonObject("auth")
                 .getString("client_token");
@@ -116,6 +119,10 @@ final class VaultServer implements AutoCloseable {
                 .map(name -> "transit/keys/" + name.group())
                 .reduce((older, newer) -> newer)
                 .orElseThrow();
+    }
+
+    URI url() {
+        return url;
     }
 
     DetachedProcess process() {

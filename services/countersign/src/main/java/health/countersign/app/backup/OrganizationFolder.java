@@ -109,7 +109,7 @@ public final class OrganizationFolder {
     /** Returns the files with a token for the key service. With one, anyone who can open a backup could sign. */
     List<Path> vaultTokenFiles() {
         return settings().stream()
-                .map(tree -> tree.at("/vault/token-file"))
+                .flatMap(tree -> Stream.of(tree.at("/vault/token-file"), tree.at("/vault/kubernetes/jwt-file")))
                 .filter(JsonNode::isTextual)
                 .map(name -> directory.resolve(name.textValue()).normalize())
                 .distinct()

@@ -34,7 +34,7 @@ final class ClinicalWarningFormatter {
                         .valueStream()
                         .map(notice -> text(notice, "detail"))
                         .toList())
-                .orElse(List.of("Not checked: the service returned no clinical warnings. It may be an older release."));
+                .orElse(List.of("Not checked: the request for clinical warnings failed. Run the command again."));
     }
 
     /** Writes the notices about the whole record, such as that it could not be checked. */

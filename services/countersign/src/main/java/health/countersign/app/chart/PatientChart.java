@@ -197,7 +197,7 @@ public final class PatientChart {
         return warnings;
     }
 
-    /** A service of release 0.4.0 or earlier lacks this route, and the record must be printed anyway. */
+    /** Returns empty if the request fails, because the record must be printed anyway. */
     private Optional<JsonNode> fetchWarnings() {
         try {
             return Optional.of(service.apply("/v1/cards/%s/warnings".formatted(text(cards.get(0), "card"))));

@@ -1,7 +1,7 @@
 package health.countersign.app.command;
 
 import health.countersign.app.backup.BackupDirectory;
-import health.countersign.restapi.SecurityCheck;
+import health.countersign.platform.operations.SecurityCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package health.countersign.app.command;
 import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.ConsortiumApiClient;
 import health.countersign.app.console.CommandFailure;
+import health.countersign.platform.operations.SecurityCheck;
 import health.countersign.platform.operations.WallClock;
-import health.countersign.restapi.SecurityCheck;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code countersign status --security}, and the checks that they select. */
 final class SecurityStatusOptions {
-    private static final List<String> SERVICE_CHECKS =
-            List.of("privacy", "api-tls", "kafka-tls", "database-tls", "outbound-tls", "issuer", "keys", "ledger");
+    private static final List<String> SERVICE_CHECKS = List.of(
+            "api-tls", "kafka-tls", "database-tls", "outbound-tls", "issuer", "keys", "ledger", SecurityCheck.MLLP);
 
     @Option(names = "--security", description = "List what is unsafe about the running service instead.")
     private boolean requested;

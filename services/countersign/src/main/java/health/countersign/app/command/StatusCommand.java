@@ -7,7 +7,7 @@ import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.PrettyJson;
 import health.countersign.client.Response;
-import health.countersign.restapi.SecurityCheck;
+import health.countersign.platform.operations.SecurityCheck;
 import io.vertx.core.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -38,7 +38,6 @@ public record ConsortiumDirectoryLayout(Path directory) {
                 genesis(),
                 amendment(),
                 addresses(),
-                privacyMode(),
                 postgresMarker(),
                 issuerKey(),
                 issuerKeys(),
@@ -163,10 +162,6 @@ public record ConsortiumDirectoryLayout(Path directory) {
      */
     public Path addresses() {
         return directory.resolve("addresses.json");
-    }
-
-    Path privacyMode() {
-        return directory.resolve("privacy");
     }
 
     /** Returns the path of the file whose presence makes {@code countersign up} use PostgreSQL. */

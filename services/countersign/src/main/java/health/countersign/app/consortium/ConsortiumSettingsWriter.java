@@ -15,12 +15,14 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOBiConsumer;
 
 /** Writes the settings files for all programs in a consortium's directory. */
 public final class ConsortiumSettingsWriter {
@@ -48,7 +50,6 @@ public final class ConsortiumSettingsWriter {
         this.document = document;
         this.localMembers = localMembers;
         LocalKeyTokenIssuer.publish(files);
-        new PrivacyModeFile(files).createIfNew();
     }
 
     /** Opens the directory, and creates the consortium and the token issuer if they do not exist yet. */
@@ -140,7 +141,7 @@ public final class ConsortiumSettingsWriter {
      * share the first organization's notification service.
      */
     public void write(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
-        writeEmbedded(endpoints, ports);
+        writeEmbedded(endpoints, ports, GeneratedSettingsFile::overwrite);
         for (OrganizationSettingsWriter organization : organizations()) {
             organization.write(endpoints, ports);
         }
@@ -157,40 +158,54 @@ public final class ConsortiumSettingsWriter {
     /**
      * Writes the settings of all programs for a distributed setup. Each organization runs on its own machines and has
      * its own notification service.
+     *
+     * @return the files that were not replaced because they were edited
      */
-    public void writeDistributed(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
-        writeEmbedded(endpoints, ports);
+    public List<GeneratedSettingsFile> writeDistributed(InfrastructureEndpoints endpoints, ProgramPorts ports)
+            throws IOException {
+        List<GeneratedSettingsFile> edited = new ArrayList<>();
+        IOBiConsumer<Path, String> output = (path, yaml) -> {
+            GeneratedSettingsFile file = new GeneratedSettingsFile(path);
+            file.write(yaml);
+            if (file.isEdited()) {
+                edited.add(file);
+            }
+        };
+        writeEmbedded(endpoints, ports, output);
         for (OrganizationSettingsWriter each : organizations()) {
             each.write(
                     endpoints,
                     ports,
-                    TokenAudiences.of(files, each.organization().id().value()));
+                    TokenAudiences.of(files, each.organization().id().value()),
+                    output);
         }
         addresses(endpoints, ports, localMembers.get(0).id().value()).write(files.addresses());
+        return edited;
     }
 
     /**
      * Writes the settings of an embedded broker and an embedded ledger node. These are meant for users who have no
      * Kafka cluster or ledger network yet.
      */
-    private void writeEmbedded(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
+    private void writeEmbedded(InfrastructureEndpoints endpoints, ProgramPorts ports, IOBiConsumer<Path, String> output)
+            throws IOException {
         if (!endpoints.isPlain()) {
             return;
         }
         InfrastructureEndpoints.LedgerAddress ledger = endpoints.ledger().get(0);
         int kafka = URI.create("kafka://" + endpoints.brokers().get(0)).getPort();
-        YAML.writeValue(
-                broker().toFile(),
-                Map.of(
+        output.accept(
+                broker(),
+                YAML.writeValueAsString(Map.of(
                         "directory",
                         "kafka",
                         "port",
                         kafka,
                         "management",
-                        Map.of("port", ports.sharedManagement().applyAsInt(0))));
-        YAML.writeValue(
-                ledger().toFile(),
-                Map.of(
+                        Map.of("port", ports.sharedManagement().applyAsInt(0)))));
+        output.accept(
+                ledger(),
+                YAML.writeValueAsString(Map.of(
                         "directory",
                         "ledger",
                         "port",
@@ -198,7 +213,7 @@ public final class ConsortiumSettingsWriter {
                         "events-port",
                         ledger.stream().getPort(),
                         "management",
-                        Map.of("port", ports.sharedManagement().applyAsInt(1))));
+                        Map.of("port", ports.sharedManagement().applyAsInt(1)))));
     }
 
     /** Returns the path of the embedded broker's settings file. */

@@ -139,7 +139,17 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
                 files.issuerKey().toString());
         gateway.withObject("/auth/issuers/local")
                 .put("issuer", LocalKeyTokenIssuer.ISSUER)
-                .put("jwks", files.issuerKeys().toString());
+                .put("jwks", files.issuerKeys().toString())
+                .set(
+                        "organizations",
+                        YAML.valueToTree(addresses.services().keySet().stream()
+                                .map(OrganizationId::value)
+                                .toList()));
+        // The senders run on this machine too. Elsewhere, a server's zone says nothing about that of its senders.
+        String zone = ZoneId.systemDefault().getId();
+        gateway.withObject("/mllp/" + ENDPOINT).put("time-zone", zone);
+        gateway.putObject("cda").put("time-zone", zone);
+        gateway.withObject("/x12").put("zone", zone);
         gateway.putObject("subscriptions")
                 .put("events", addresses.notification().toString())
                 .put("audience", addresses.audiences().notification())
@@ -165,19 +175,15 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
         tree.putObject("journal").put("directory", "gateway").put("key-file", "gateway/journal.key");
         tree.withObject("/mllp/" + ENDPOINT)
                 .put("port", MLLP_PORT)
-                .put("role", role.equals(Role.BILLING) ? "billing" : "medical")
-                .put("time-zone", ZoneId.systemDefault().getId());
+                .put("role", role.equals(Role.BILLING) ? "billing" : "medical");
         if (role.equals(Role.INSURANCE)) {
-            tree.putObject("x12").put("role", "payer");
+            tree.withObject("/x12").put("role", "payer");
         }
         ObjectNode outbound = tree.putObject("auth")
                 .put("audience", audience)
                 .putObject("outbound")
                 .put("audience", audience);
         outbound.putObject("local").put("issuer", issuer).put("key", key);
-        new PrivacyModeFile(files)
-                .valueFor(settings())
-                .ifPresent(mode -> tree.withObject("/auth").put("privacy", mode));
         return tree;
     }
 

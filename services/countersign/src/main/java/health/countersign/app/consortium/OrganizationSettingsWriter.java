@@ -12,13 +12,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.io.function.IOBiConsumer;
 
 /**
  * Writes the settings files in one organization's folder. The folder is self-contained, so it can be copied to any
@@ -72,7 +72,7 @@ public record OrganizationSettingsWriter(
 
     /** Appends sections that the service's newly written settings file does not have yet. */
     public void appendToService(Map<String, Object> sections) throws IOException {
-        Files.writeString(settings(ProgramKind.SERVICE), YAML.writeValueAsString(sections), StandardOpenOption.APPEND);
+        new GeneratedSettingsFile(settings(ProgramKind.SERVICE)).append(YAML.writeValueAsString(sections));
     }
 
     public Path folder() {
@@ -85,19 +85,27 @@ public record OrganizationSettingsWriter(
 
     /**
      * Writes the settings of all of the organization's programs, and any files that the settings refer to. Existing
-     * files are overwritten. The notification service is configured to accept users of all organizations.
+     * files are overwritten. The notification service accepts the users of this directory's organizations.
      */
     public void write(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
-        write(endpoints, ports, TokenAudiences.ofOneMachine(files));
+        write(endpoints, ports, TokenAudiences.ofOneMachine(files), GeneratedSettingsFile::overwrite);
     }
 
     /**
      * Writes the settings of all of the organization's programs. The programs will require the given audience ({@code
      * aud}) values in access tokens.
+     *
+     * @param output writes YAML text to a file
      */
-    void write(InfrastructureEndpoints endpoints, ProgramPorts ports, TokenAudiences audiences) throws IOException {
+    void write(
+            InfrastructureEndpoints endpoints,
+            ProgramPorts ports,
+            TokenAudiences audiences,
+            IOBiConsumer<Path, String> output)
+            throws IOException {
         for (ProgramKind kind : ProgramKind.values()) {
-            YAML.writeValue(settings(kind).toFile(), tree(kind, endpoints, ports, audiences, KeySets.COPIED));
+            output.accept(
+                    settings(kind), YAML.writeValueAsString(tree(kind, endpoints, ports, audiences, KeySets.COPIED)));
         }
     }
 
@@ -124,6 +132,9 @@ public record OrganizationSettingsWriter(
         Map<String, Object> kafka = new LinkedHashMap<>();
         kafka.put("bootstrap-servers", endpoints.brokers());
         kafka.put("client", endpoints.kafkaClient().apply(id(), kind));
+        if (endpoints.allowsKafkaPlaintext()) {
+            kafka.put("allow-plaintext", true);
+        }
         tree.put("kafka", kafka);
         switch (kind) {
             case SERVICE -> service(tree, endpoints);
@@ -181,7 +192,6 @@ public record OrganizationSettingsWriter(
         auth.put("audience", audiences.service(id()));
         auth.put("issuers", issuers);
         auth.put("outbound", serviceTokens.outbound(id(), ports, audiences));
-        new PrivacyModeFile(files).valueFor(settings(ProgramKind.SERVICE)).ifPresent(mode -> auth.put("privacy", mode));
         return auth;
     }
 
@@ -207,6 +217,14 @@ public record OrganizationSettingsWriter(
     private Map<String, Object> userIssuers(Optional<LocalSignInSettings> signIn) throws IOException {
         String keys = copyIntoFolder(files.issuerKeys(), "jwks.json");
         Map<String, Object> issuer = new LinkedHashMap<>(Map.of("issuer", LocalKeyTokenIssuer.ISSUER, "jwks", keys));
+        // The issuer belongs to this directory, so it must not act for members that run elsewhere.
+        issuer.put(
+                "organizations",
+                document.organizations().stream()
+                        .map(Organization::id)
+                        .filter(each -> each.equals(id()) || Files.exists(files.keys(each)))
+                        .map(OrganizationId::value)
+                        .toList());
         signIn.ifPresent(provider -> issuer.put("smart", provider.endpoints(id())));
         return Map.of("local", issuer);
     }

@@ -13,7 +13,7 @@ import java.util.UUID;
  * one Provenance. A Provenance states the same about each of its targets, so the parts together mean the same.
  */
 final class ProvenanceSplitter {
-    /** The references of this many targets fit into one Kafka record with the feature {@code large-claims}. */
+    /** The references of this many targets fit into one Kafka record. */
     static final int MAX_TARGETS = 22_000;
 
     private ProvenanceSplitter() {}

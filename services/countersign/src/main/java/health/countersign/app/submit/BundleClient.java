@@ -242,7 +242,7 @@ public final class BundleClient {
 
     /** Returns whether an organization is a party of a change, and has not yet shown that it has received it. */
     private static boolean isOnItsWay(JsonObject status, OrganizationId organization) {
-        JsonArray parties = status.getJsonArray("parties"); // releases before 0.5.0 do not report the parties
+        JsonArray parties = status.getJsonArray("parties"); // absent once the change is committed
         return (parties == null || parties.contains(organization.value()))
                 && status.getJsonArray("approvals", new JsonArray()).stream()
                         .noneMatch(approval ->

@@ -43,6 +43,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backs up a folder whose database and journal are open, as they are while the programs run. */
 @Tag("campaign")
@@ -299,7 +301,6 @@ class BackupAndRestoreTest {
                 "founding.json",
                 "genesis.json",
                 "clinic.member.json",
-                "privacy",
                 "issuer/issuer.key",
                 "issuer/jwks.json",
                 "organizations/clinic/validator.yaml");
@@ -395,10 +396,11 @@ class BackupAndRestoreTest {
         run("reads verify " + target().resolve("reads-of-view.db")).ok();
     }
 
-    @Test
-    void restoreAsksForTheVaultTokenThatTheBackupOmits() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"token-file: vault.token", "kubernetes: {jwt-file: vault.token}"})
+    void restoreAsksForTheVaultTokenThatTheBackupOmits(String credentials) throws IOException {
         BackupFolderFixture source = new BackupFolderFixture(directory.resolve("source"));
-        source.write("medical.yaml", "{organization: clinic, vault: {token-file: vault.token}}");
+        source.write("medical.yaml", "{organization: clinic, vault: {" + credentials + "}}");
         source.write("vault.token", "secret");
         Path out = directory.resolve("out");
         run("backup %s --only settings --recipient @recipient --out %s".formatted(source.folder(), out))

@@ -45,7 +45,7 @@ class ClinicalWarningFormatterTest {
     }
 
     @Test
-    void printsTheRecordOfAnOlderServiceAndSaysThatItWasNotChecked() {
+    void printsTheRecordAndSaysThatItWasNotCheckedIfTheWarningsFail() {
         assertThat(render(Optional.empty(), false)).containsSubsequence("Amoxicillin", "Not checked");
     }
 

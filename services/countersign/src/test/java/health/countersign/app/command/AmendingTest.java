@@ -3,6 +3,8 @@ package health.countersign.app.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.app.console.ExitCode;
+import health.countersign.app.consortium.ConsortiumDirectoryLayout;
+import health.countersign.app.consortium.FeaturelessDirectory;
 import health.countersign.consortium.amendment.AmendmentBuilder;
 import health.countersign.consortium.amendment.AmendmentFile;
 import health.countersign.consortium.amendment.ConsortiumHistory;
@@ -15,6 +17,7 @@ import health.countersign.domain.Consortium;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.LaneTransactionBuilder;
@@ -50,7 +53,11 @@ class AmendingTest {
     void initConsortium() throws IOException {
         run("consortium init @data --lanes 4 --services https://{organization}.example")
                 .is(ExitCode.OK);
-        founded = ConsortiumFile.read(root.resolve("data/consortium.json"), Ed25519.preferred());
+        serve(ConsortiumFile.read(root.resolve("data/consortium.json"), Ed25519.preferred()));
+    }
+
+    private void serve(Consortium consortium) throws IOException {
+        founded = consortium;
         service = new FakeMemberService(founded);
         try (Stream<Path> all = Files.walk(root.resolve("data/organizations"))) {
             for (Path file :
@@ -63,8 +70,23 @@ class AmendingTest {
     }
 
     @Test
+    void newConsortiumHasAllFeaturesAndIsAmendedByAMajority() {
+        assertThat(service.epoch().features()).isEqualTo(ProtocolFeature.supportedNames());
+        enactAmendment();
+        assertThat(service.epoch().version()).isEqualTo(2);
+        assertThat(service.epoch().missingFeatures()).isEmpty();
+    }
+
+    @Test
     void firstAmendmentMustComeFirstAndNeedsAllSignatures() throws IOException {
-        for (String change : List.of("--new-keys", "--seal any(role:medical)", "--policy medical=all(role:medical)")) {
+        refoundWithoutFeatures();
+        assertStatusShows("Protocol features that are not enabled: attachments, ");
+        for (String change : List.of(
+                "--new-keys",
+                "--seal any(role:medical)",
+                "--policy medical=all(role:medical)",
+                "--usual-partners",
+                "--kafka-cluster=AAAAAAAAAAAAAAAAAAAAAA --kafka k1:9092")) {
             as("clinic", "amend " + change).is(ExitCode.USAGE, "first amendment cannot include changes");
         }
         assertThat(root.resolve("data/organizations/clinic/keys/later.key")).doesNotExist();
@@ -86,7 +108,8 @@ class AmendingTest {
     }
 
     @Test
-    void refusesToSignFeaturesThatAProgramDoesNotSupport() {
+    void refusesToSignFeaturesThatAProgramDoesNotSupport() throws IOException {
+        refoundWithoutFeatures();
         String agree = "agree @data/amendment.json --fingerprint "
                 + as("clinic", "amend").fingerprint();
 
@@ -94,13 +117,11 @@ class AmendingTest {
         as("clinic", agree).is(ExitCode.NO, "validator.yaml", "Upgrade that program");
         as("insurer", agree + " --program http://127.0.0.1:" + service.port()).is(ExitCode.NO, "Upgrade that program");
         as("insurer", agree + " --program nowhere").is(ExitCode.USAGE, "is not a valid HTTP or HTTPS URL");
-        service.overrides.put("/v1/consortium/amendments", "");
-        as("insurer", agree).is(ExitCode.NO, "does not support amendments");
     }
 
     @Test
     void amendmentThatTakesEffectDuringTheLookupIsReportedAsInEffect() {
-        enactFirstAmendment();
+        enactAmendment();
         String fingerprint = service.epoch().amendments().get(0).fingerprint().hex();
         service.nextResponses.put("/v1/consortium/amendments", CanonicalJson.text(Map.of("amendments", List.of())));
 
@@ -119,7 +140,6 @@ class AmendingTest {
 
     @Test
     void rejectsInvalidAmendmentWhenDrafting() {
-        enactFirstAmendment();
 
         as("clinic", "amend").is(ExitCode.USAGE, "would change nothing");
         as("clinic", "amend --remove nobody").is(ExitCode.USAGE, "nobody is not a member");
@@ -141,8 +161,6 @@ class AmendingTest {
 
     @Test
     void partnersCanBeAssignedKeptAndRemoved() {
-        as("clinic", "amend --usual-partners").is(ExitCode.USAGE, "first amendment cannot include changes");
-        enactFirstAmendment();
         as("clinic", "amend --partners clinic=hospital-a")
                 .is(ExitCode.USAGE, "hospital-a, hospital-b would be unable to create cards");
         as("clinic", "amend --usual-partners --partners insurer=clinic")
@@ -176,6 +194,7 @@ class AmendingTest {
 
     @Test
     void keyRotationLeavesNewFeaturesDisabledUntilASeparateAmendment() throws IOException {
+        refoundWithoutFeatures();
         List<String> released = List.of("attachments", "consent", "erasure", "groups", "handover", "numbers");
         Epoch first = Epoch.first(founded);
         Amendment earlier = new Amendment(
@@ -207,7 +226,6 @@ class AmendingTest {
 
     @Test
     void hidingWithheldEntriesIsShownKeptAndReversed() {
-        enactFirstAmendment();
         as("clinic", "amend --withheld-entries maybe").is(ExitCode.USAGE, "'maybe' is not one of");
         as("clinic", "amend --withheld-entries announce").is(ExitCode.USAGE, "would change nothing");
         String hiding = as("clinic", "amend --withheld-entries hide").fingerprint();
@@ -216,7 +234,7 @@ class AmendingTest {
 
         String rotation = as("clinic", "amend --new-keys").fingerprint();
         agree("@data/amendment.json", rotation, "clinic", "insurer", "hospital-a");
-        assertThat(service.epoch().version()).isEqualTo(4);
+        assertThat(service.epoch().version()).isEqualTo(3);
         assertThat(service.epoch().announcesWithheldEntries()).isFalse();
 
         String announcing = as("clinic", "amend --withheld-entries announce")
@@ -231,8 +249,7 @@ class AmendingTest {
     void moveOfKafkaIsSignedInAFileAndPublishedOnlyWhenItIsAgreed() {
         String amend = "amend --kafka-cluster next --kafka k1.example:9092,k2.example:9092";
         String move = "move-kafka @data/amendment.json";
-        as("clinic", amend).is(ExitCode.USAGE, "first amendment cannot include changes");
-        enactFirstAmendment();
+        as("clinic", "amend --withheld-entries hide").is(ExitCode.OK);
         as("clinic", move).is(ExitCode.USAGE, "does not move the consortium");
         as("clinic", "amend --kafka-cluster next").is(ExitCode.USAGE, "both --kafka-cluster and --kafka");
         as("clinic", "amend --kafka-cluster next --kafka k1.example").is(ExitCode.USAGE, "host:port");
@@ -244,9 +261,9 @@ class AmendingTest {
         as("clinic", move).is(ExitCode.NO, "have not agreed to this move yet", "Signed by clinic, insurer");
         as("hospital-a", "agree @data/amendment.json --fingerprint " + fingerprint)
                 .is(ExitCode.OK, "consortium move-kafka");
-        assertThat(service.epoch().version()).isEqualTo(2);
+        assertThat(service.epoch().version()).isEqualTo(1);
 
-        service.overrides.put("/v1/consortium/epochs", "{\"lanes\": [{\"version\": 3}, {\"version\": 2}]}");
+        service.overrides.put("/v1/consortium/epochs", "{\"lanes\": [{\"version\": 2}, {\"version\": 1}]}");
         as("clinic", move + " --wait 0").is(ExitCode.NOT_YET, "not in effect yet");
         assertStatusShows("The Kafka cluster is next at k1.example:9092,k2.example:9092");
     }
@@ -282,7 +299,6 @@ class AmendingTest {
 
     @Test
     void firstDraftCanBeSignedAfterGeneratingKeysAgain() throws IOException {
-        enactFirstAmendment();
         String fingerprint = as("clinic", "amend --new-keys --out @one.json")
                 .is(ExitCode.OK, "clinic gets new keys; its service is at https://clinic.example")
                 .fingerprint();
@@ -294,7 +310,7 @@ class AmendingTest {
         Organization.Keys keys =
                 service.epoch().document().organization(CLINIC).orElseThrow().keys();
         KeyDirectory directory = new KeyDirectory(root.resolve("data/organizations/clinic/keys"), Ed25519.preferred());
-        assertThat(service.epoch().version()).isEqualTo(3);
+        assertThat(service.epoch().version()).isEqualTo(2);
         assertThat(directory.ring().of(keys)).isPresent();
         as("hospital-b", "agree @one.json --fingerprint " + fingerprint).is(ExitCode.OK, "already in effect");
         as("hospital-b", "agree @two.json").is(ExitCode.NO, "draft the amendment again");
@@ -302,7 +318,6 @@ class AmendingTest {
 
     @Test
     void keysGeneratedByImpostorAreFlaggedAndNotSigned() {
-        enactFirstAmendment();
         String fingerprint =
                 as("clinic", "amend --lost-keys --offline @elsewhere").fingerprint();
         String agree = "agree @data/amendment.json --fingerprint " + fingerprint;
@@ -312,12 +327,11 @@ class AmendingTest {
         agree("@data/amendment.json", fingerprint, "insurer", "hospital-a", "hospital-b");
         as("billing-office", "agree")
                 .is(ExitCode.NO, "Signed without the old recovery key: clinic", "Missing: billing-office");
-        assertThat(service.epoch().version()).isEqualTo(2);
+        assertThat(service.epoch().version()).isEqualTo(1);
     }
 
     @Test
     void newMemberSignsLocallyAndAcceptsOnlySignedAddresses() throws IOException {
-        enactFirstAmendment();
         run("consortium prepare @new --id hospice --name Hospice --role medical --url https://hospice.example");
         String fingerprint =
                 as("clinic", "amend --add @new/hospice.member.json").fingerprint();
@@ -344,7 +358,7 @@ class AmendingTest {
 
     @Test
     void offlineKeysSealOnlyTheEpochOfAValidAmendment() {
-        enactFirstAmendment();
+        enactAmendment();
         Epoch before = Epoch.first(founded);
         Amendment agreed = service.epoch().amendment().orElseThrow();
         AmendmentFile file = new AmendmentFile(new ConsortiumHistory(founded, before), agreed, Optional.empty());
@@ -408,20 +422,19 @@ class AmendingTest {
     void destroysOnlyReplacedKeysThatAreNoLongerNeeded() throws IOException {
         String destroy = "keys destroy-replaced --dir @data --as clinic --url http://127.0.0.1:" + service.port();
         KeyDirectory directory = new KeyDirectory(root.resolve("data/organizations/clinic/keys"), Ed25519.preferred());
-        enactFirstAmendment();
         String fingerprint = as("clinic", "amend --new-keys --out @one.json").fingerprint();
         run(destroy + " --yes").is(ExitCode.OK, "no replaced wrapping key");
         agree("@one.json", fingerprint, "clinic", "insurer", "hospital-a");
         String waiting = as("clinic", "amend --new-keys --out @two.json").fingerprint();
         var before = directory.wrappingKeys();
 
-        stubStatus("clinic", 2, 2_000);
-        run(destroy + " --yes").is(ExitCode.NO, "needed until consortium version 3 is in effect on all lanes");
-        stubStatus("clinic", 3, 900);
+        stubStatus("clinic", 1, 2_000);
+        run(destroy + " --yes").is(ExitCode.NO, "needed until consortium version 2 is in effect on all lanes");
+        stubStatus("clinic", 2, 900);
         run(destroy + " --yes").is(ExitCode.NO, "changes that use them are still pending");
-        stubStatus("insurer", 3, 2_000);
+        stubStatus("insurer", 2, 2_000);
         run(destroy + " --yes").is(ExitCode.USAGE, "does not belong to clinic");
-        stubStatus("clinic", 3, 2_000);
+        stubStatus("clinic", 2, 2_000);
         run(destroy)
                 .is(ExitCode.NO, "can no longer read old proposals", "Back up your database", "destroy-replaced --yes");
         assertThat(directory.wrappingKeys()).hasSize(3).isEqualTo(before);
@@ -448,15 +461,24 @@ class AmendingTest {
      */
     private void stubStatus(String organization, int laneVersion, int oldestUndecided) {
         service.overrides.put("/v1/consortium/status", """
-                {"organization": "%s", "lanes": [{"version": 3}, {"version": %d}], "waiting": [{"since": %d}],
+                {"organization": "%s", "lanes": [{"version": 2}, {"version": %d}], "waiting": [{"since": %d}],
                  "members": [{"id": "clinic", "keysSince": 1000}]}
                 """.formatted(organization, laneVersion, oldestUndecided));
     }
 
-    private void enactFirstAmendment() {
-        String fingerprint = as("clinic", "amend").fingerprint();
-        agree("@data/amendment.json", fingerprint, "clinic");
-        agree("", fingerprint, "billing-office", "hospital-a", "hospital-b", "insurer");
+    /** Replaces the consortium with one that has no protocol features, as earlier releases founded it. */
+    private void refoundWithoutFeatures() throws IOException {
+        service.close();
+        serve(FeaturelessDirectory.refound(new ConsortiumDirectoryLayout(root.resolve("data"))));
+    }
+
+    private void enactAmendment() {
+        agree(
+                "@data/amendment.json",
+                as("clinic", "amend --policy medical=all(role:medical)").fingerprint(),
+                "clinic",
+                "insurer",
+                "hospital-a");
     }
 
     private void agree(String file, String fingerprint, String... members) {

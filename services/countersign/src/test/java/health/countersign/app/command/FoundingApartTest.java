@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.app.console.ExitCode;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.Consortium;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.ledger.ConsortiumFile;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.Transaction;
@@ -53,10 +54,25 @@ class FoundingApartTest {
 
         Consortium founded = consortium("ward");
         assertThat(List.of(consortium("desk"), consortium("lab"))).containsOnly(founded);
+        assertThat(founded.document().features()).isEqualTo(ProtocolFeature.supportedNames());
         assertThat(founded.document().sealPolicy().text()).isEqualTo("2 of (desk, lab, ward)");
         assertThat(LocalConsortiumCreator.readGenesis(root.resolve("lab/genesis.json")))
                 .extracting(Transaction::id)
                 .isEqualTo(founded.lanes());
+    }
+
+    @Test
+    void draftWithoutProtocolFeaturesIsNotSigned() throws IOException {
+        JsonObject file = new JsonObject(read(draft));
+        file.getJsonObject("draft").getJsonObject("document").put("v", 1).remove("forms");
+        Files.writeString(draft, file.encode());
+        fingerprint = run("sign", root.resolve("ward"), draft)
+                .is(1, "Protocol features: none")
+                .fingerprint();
+
+        sign("ward", draft).is(2, "does not enable all protocol features", "'consortium draft' again");
+
+        assertThat(root.resolve("ward/founding.json")).doesNotExist();
     }
 
     @Test
@@ -97,6 +113,29 @@ class FoundingApartTest {
                 .contains("lab: https://lab.example", "desk: https://desk.example", "port: 18000");
         assertThat(new JsonObject(read(root.resolve("ward/organizations/ward/jwks-lab-service.json"))))
                 .isEqualTo(new JsonObject(read(member("lab"))).getJsonObject("tokenKeys"));
+    }
+
+    @Test
+    void secondFinishReplacesOnlyUneditedSettings() throws IOException {
+        Path ward = root.resolve("ward");
+        Path service = ward.resolve("organizations/ward/medical.yaml");
+        Path notification = service.resolveSibling("notification.yaml");
+        Path vault =
+                Files.writeString(root.resolve("vault.yaml"), "vault: {url: 'http://127.0.0.1:1', token-file: token}");
+        run("finish", ward, signInTurn(), "--vault", vault).ok();
+        assertThat(run("finish", ward, "--port", 18_000).ok().text()).doesNotContain("not replaced");
+        String edited = read(service).replace("port: 18000", "port: 443");
+        String withoutChecksum = read(notification).replaceFirst("#.*\n", "");
+        Files.writeString(service, edited);
+        Files.writeString(notification, withoutChecksum);
+
+        run("finish", ward, "--kafka", "127.0.0.1:19092", "--vault", vault)
+                .is(ExitCode.OK, "not replaced: " + service, "not replaced: " + notification);
+
+        assertThat(read(service)).contains("port: 443").isEqualTo(edited);
+        assertThat(read(notification)).isEqualTo(withoutChecksum);
+        assertThat(read(service.resolveSibling("medical.yaml.new"))).contains("127.0.0.1:19092", "vault.token");
+        assertThat(read(service.resolveSibling("validator.yaml"))).contains("127.0.0.1:19092");
     }
 
     @Test

@@ -221,6 +221,25 @@ class FoundingLedgerNodesTest {
         run("finish @ward --kafka-certificates @missing").is(ExitCode.USAGE, "missing/ca.pem");
     }
 
+    @Test
+    void unencryptedConnectionsToOtherMachinesNeedAnExplicitChoice() throws IOException {
+        String kafka = "--kafka 127.0.0.1:9092,k2.example:9092";
+        String postgres = "--postgres jdbc:postgresql://db.example:5432";
+        for (String command : List.of("init @trial ", "finish @trial ", "join @trial @amendment.json ")) {
+            run(command + kafka).is(ExitCode.USAGE, "--kafka-plaintext");
+            run(command + postgres).is(ExitCode.USAGE, "sslmode=verify-full");
+            run(command + "--kafka-plaintext --kafka-certificates @.").is(ExitCode.USAGE, "not both");
+        }
+        assertThat(root.resolve("trial")).doesNotExist();
+        prepareBothWithNodes();
+
+        found("%s --kafka-plaintext %s?sslmode=disable".formatted(kafka, postgres));
+
+        assertThat(read("ward/organizations/ward/medical.yaml"))
+                .contains("allow-plaintext: true", "db.example:5432/ward?sslmode=disable");
+        assertThat(read("ward/organizations/ward/validator.yaml")).contains("allow-plaintext: true");
+    }
+
     private void prepareBothWithNodes() {
         for (String id : List.of("lab", "ward")) {
             prepare(id, "--ledger-node " + id + ".example:26656").ok();

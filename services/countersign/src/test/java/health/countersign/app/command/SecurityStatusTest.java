@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SecurityStatusTest {
     private static final Instant NOW = Instant.parse("2031-05-04T12:00:00Z");
@@ -25,19 +24,18 @@ class SecurityStatusTest {
     @Test
     void printsTheChecksOfTheServiceAndOfTheBackups() throws IOException {
         Files.writeString(folder.resolve("clinic-20200101T000000Z.age"), "backup");
-        JsonObject check = JsonObject.of("check", "privacy", "result", "unsafe", "detail", "Legacy.");
+        JsonObject check = JsonObject.of("check", "api-tls", "result", "unsafe", "detail", "No TLS.");
         JsonObject body = JsonObject.of("organization", "clinic", "security", JsonArray.of(check));
 
         run(200, body, "--backups @.")
-                .is(ExitCode.NO, "unsafe   privacy       Legacy.", "unsafe   backup", "2020-01-01");
+                .is(ExitCode.NO, "unsafe   api-tls       No TLS.", "unsafe   backup", "2020-01-01");
         assertThat(new JsonObject(run(200, body, "--json").text()).getJsonArray("security"))
                 .contains(check);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {200, 404})
-    void checksOfAnOlderServiceAreUnknown(int status) {
-        assertThat(run(status, JsonObject.of("organization", "clinic"), "")
+    @Test
+    void checksThatTheServiceDoesNotReportAreUnknown() {
+        assertThat(run(200, JsonObject.of("organization", "clinic"), "")
                         .is(ExitCode.NO)
                         .lines())
                 .hasSize(9)

@@ -3,6 +3,8 @@ package health.countersign.app.consortium;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.consortium.InfrastructureEndpoints.LedgerAddress;
 import health.countersign.consortium.keys.FoundingTerms;
@@ -14,7 +16,6 @@ import health.countersign.notification.NotificationSettings;
 import health.countersign.platform.auth.AuthSettings;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.PeerServiceCallSettings;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.settings.Settings;
 import health.countersign.server.MemberSettings;
 import health.countersign.store.engine.PostgresSettings;
@@ -39,8 +40,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ConsortiumSettingsWriterTest {
-    private static final InfrastructureEndpoints ENDPOINTS =
-            InfrastructureEndpoints.plain(List.of("k1:9092", "k2:9092"), List.of(address("node-1"), address("node-2")));
+    private static final InfrastructureEndpoints ENDPOINTS = InfrastructureEndpoints.plain(
+                    List.of("k1:9092", "k2:9092"), List.of(address("node-1"), address("node-2")))
+            .withKafkaPlaintext();
 
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
     private static final OrganizationId INSURER = new OrganizationId("insurer");
@@ -74,27 +76,21 @@ class ConsortiumSettingsWriterTest {
     }
 
     @Test
-    void newDirectoryIsStrictAndAnOperatorsChoiceIsPreserved() throws IOException {
+    void privacyModeLegacyStopsTheStartUntilTheSettingsAreRegenerated() throws IOException {
         OrganizationSettingsWriter first = folder.organizations().get(0);
         Path settings = first.settings(ProgramKind.SERVICE);
-        Files.writeString(settings, Files.readString(settings).replace("privacy: strict", "privacy: legacy"));
+        String generated = Files.readString(settings);
+        Files.writeString(settings, generated.replace("\nauth:\n", "\nauth:\n  privacy: strict\n"));
+        assertThat(member(first).auth().privacy()).contains("strict");
 
-        folder.write(ENDPOINTS, ProgramPorts.from(ProgramPorts.DEFAULT_PORT));
-
-        assertThat(member(first).auth().privacy()).isEqualTo(PrivacyMode.LEGACY);
-        assertThat(member(folder.organizations().get(1)).auth().privacy()).isEqualTo(PrivacyMode.STRICT);
-    }
-
-    @Test
-    void directoryOfAnEarlierReleaseStaysInLegacyMode() throws IOException {
-        OrganizationSettingsWriter first = folder.organizations().get(0);
-        Files.delete(files.directory().resolve("privacy"));
-        Files.delete(first.settings(ProgramKind.SERVICE));
+        Files.writeString(settings, generated.replace("\nauth:\n", "\nauth:\n  privacy: legacy\n"));
+        Files.writeString(files.directory().resolve("privacy"), "legacy\n");
+        assertThatThrownBy(() -> member(first)).hasMessageContainingAll("'legacy'", "upgrade.md#from-050");
 
         ConsortiumSettingsWriter.openOrCreate(files, FoundingTerms.localExample())
                 .write(ENDPOINTS, ProgramPorts.from(ProgramPorts.DEFAULT_PORT));
 
-        assertThat(member(first).auth().privacy()).isEqualTo(PrivacyMode.LEGACY);
+        assertThat(member(first).auth().privacy()).isEmpty();
     }
 
     @Test
@@ -230,6 +226,34 @@ class ConsortiumSettingsWriterTest {
     }
 
     @Test
+    void localIssuerActsOnlyForTheOrganizationsInTheDirectory() throws IOException {
+        OrganizationSettingsWriter first = folder.organizations().get(0);
+        OrganizationSettingsWriter moved = folder.organizations().get(4);
+        Files.move(moved.folder(), directory.resolve("elsewhere"));
+
+        first.write(ENDPOINTS, ProgramPorts.from(ProgramPorts.DEFAULT_PORT));
+
+        assertThat(member(first).auth().issuers().get("local").organizations())
+                .hasSize(4)
+                .doesNotContain(moved.organization().id());
+    }
+
+    @Test
+    void notificationServiceNeedsAnOrganizationForTheLocalIssuer() throws IOException {
+        Path file = folder.organizations().get(0).settings(ProgramKind.NOTIFICATION);
+        YAMLMapper yaml = new YAMLMapper();
+        ObjectNode settings = (ObjectNode) yaml.readTree(file.toFile());
+        settings.withObject("/auth/issuers/local").remove("organizations");
+        yaml.writeValue(file.toFile(), settings);
+        assertThat(read(NotificationSettings.class, file).webhooks().organization())
+                .isPresent();
+
+        settings.remove("webhooks");
+        yaml.writeValue(file.toFile(), settings);
+        assertThatThrownBy(() -> read(NotificationSettings.class, file)).hasMessageContaining("'organizations'");
+    }
+
+    @Test
     void rerunKeepsDocumentAndKeys() throws IOException {
         Map<String, byte[]> before = Map.of(
                 "document", Files.readAllBytes(files.consortium()),
@@ -322,7 +346,8 @@ class ConsortiumSettingsWriterTest {
 
     @Test
     void eachOrganizationGetsItsOwnPostgresDatabase() throws IOException {
-        InfrastructureEndpoints views = ENDPOINTS.onPostgres("jdbc:postgresql://db:5432");
+        InfrastructureEndpoints views =
+                ENDPOINTS.onPostgres("jdbc:postgresql://db:5432?sslmode=verify-full&sslrootcert=/etc/db.pem");
         Path script = directory.resolve("postgres.sql");
 
         folder.write(views, ProgramPorts.from(ProgramPorts.DEFAULT_PORT));
@@ -330,7 +355,8 @@ class ConsortiumSettingsWriterTest {
 
         PostgresSettings insurer =
                 member(folder.organizations().get(4)).store().postgres().orElseThrow();
-        assertThat(insurer.url()).isEqualTo("jdbc:postgresql://db:5432/insurer");
+        assertThat(insurer.url())
+                .isEqualTo("jdbc:postgresql://db:5432/insurer?sslmode=verify-full&sslrootcert=/etc/db.pem");
         assertThat(script)
                 .content()
                 .contains("CREATE DATABASE \"clinic\"", "CREATE DATABASE \"insurer\"")

@@ -12,7 +12,6 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.GatewayLocation;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.PeerServiceCallSettings;
-import health.countersign.platform.auth.PrivacyMode;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
 import health.countersign.server.MemberSettings;
@@ -43,7 +42,7 @@ class GatewaySettingsWriterTest {
                 new InfrastructureEndpoints.LedgerAddress(URI.create("http://node:9984"), URI.create("ws://node:9985"));
         ConsortiumSettingsWriter.openOrCreate(files, FoundingTerms.localExample())
                 .write(
-                        InfrastructureEndpoints.plain(List.of("k:9092"), List.of(ledger)),
+                        InfrastructureEndpoints.plain(List.of("127.0.0.1:9092"), List.of(ledger)),
                         ProgramPorts.from(ProgramPorts.DEFAULT_PORT));
         folder = new GatewaySettingsWriter(files, new OrganizationId("billing-office"));
     }
@@ -55,6 +54,17 @@ class GatewaySettingsWriterTest {
         GatewaySettings gateway = Settings.read(GatewaySettings.class, Optional.of(folder.settings()), Map.of());
         assertThat(gatewayOf(file, Map.of()).addressFile())
                 .contains(new GatewayAddressFile(gateway.journal().directory()).file());
+    }
+
+    @Test
+    void doesNotGuessTheTimeZoneOfTheSenders() throws Exception {
+        folder.add(Optional.empty());
+
+        GatewaySettings gateway = Settings.read(GatewaySettings.class, Optional.of(folder.settings()), Map.of());
+        assertThat(gateway.mllp().get(GatewaySettingsWriter.ENDPOINT).timeZone())
+                .isEmpty();
+        assertThat(gateway.cda().timeZone()).isEmpty();
+        assertThat(gateway.x12().zone()).isEmpty();
     }
 
     @Test
@@ -111,7 +121,6 @@ class GatewaySettingsWriterTest {
                 .hasHost("127.0.0.1")
                 .hasPort(service.http().port());
         assertThat(gateway.auth().issuers()).containsOnlyKeys("local");
-        assertThat(gateway.auth().privacy()).isEqualTo(PrivacyMode.STRICT);
         assertThat(gateway.mllp().get(GatewaySettingsWriter.ENDPOINT).role()).isEqualTo(EndpointSettings.Role.BILLING);
     }
 }

@@ -45,6 +45,13 @@ final class AttentionCollector {
         }
     }
 
+    /** Reports a resource that is not stored, and that no clinical statement stands for. */
+    void addLeftOut(String resourceType, CdaElement element, String reason) {
+        add(
+                MessageWarning.notStored(resourceType, "Not stored (" + resourceType + "): \t. " + reason),
+                element.location());
+    }
+
     /** Reports an entry that has an unknown template, but is in a section whose entries the gateway maps. */
     void addUnknown(CdaElement entry) {
         CdaElement section = entry.enclosing("section");

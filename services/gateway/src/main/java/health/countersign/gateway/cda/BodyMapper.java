@@ -28,6 +28,8 @@ final class BodyMapper {
     /** The maximum length of a resource in JSON characters. In UTF-8, such a resource still fits into a change. */
     private static final int MAX_RESOURCE_LENGTH = 100_000;
 
+    private static final String NOT_STORABLE = "The entry is too large, or has a value that FHIR does not allow.";
+
     private final CdaTypeMapper types;
     private final UnmappedElementFinder unmapped;
     private final List<CdaElement> sections = new ArrayList<>();
@@ -113,7 +115,7 @@ final class BodyMapper {
                 new ObservationMapper(types)
                         .report(owner)
                         .map(report -> complete(report, owner))
-                        .filter(BodyMapper::isStorable)
+                        .filter(report -> isStorableOrReported(report, owner))
                         .ifPresent(report -> {
                             report.setAll(object("result", results));
                             addToEnclosingEntry(owner, EntryKind.RESULT, report);
@@ -196,7 +198,7 @@ final class BodyMapper {
                 statement.obstacle().map(MappingOutcome::notAFact).orElseGet(() -> convert(statement));
         if (outcome instanceof MappingOutcome.Mapped converted
                 && !converted.resources().stream().allMatch(resource -> isStorable(complete(resource, element)))) {
-            outcome = MappingOutcome.unreadable("The entry is too large, or has a value that FHIR does not allow.");
+            outcome = MappingOutcome.unreadable(NOT_STORABLE);
         }
         if (outcome instanceof MappingOutcome.Mapped result) {
             understood++;
@@ -261,8 +263,17 @@ final class BodyMapper {
                 .forEach(entry -> unmapped.addResource(entry, kind.wire() + " entries", resource));
     }
 
+    /** Checks a resource that groups entries, such as a report or the visit, and warns if it cannot be stored. */
+    boolean isStorableOrReported(ObjectNode resource, CdaElement element) {
+        boolean storable = isStorable(resource);
+        if (!storable) {
+            attention.addLeftOut(resource.path("resourceType").asText(), element, NOT_STORABLE);
+        }
+        return storable;
+    }
+
     /** Returns whether the server will accept a resource. It would refuse the whole document for an invalid one. */
-    static boolean isStorable(ObjectNode resource) {
+    private static boolean isStorable(ObjectNode resource) {
         return resource.toString().length() <= MAX_RESOURCE_LENGTH
                 && StructureValidator.r4()
                         .check(EntryUpdates.withPatient(resource, "Patient/any"))

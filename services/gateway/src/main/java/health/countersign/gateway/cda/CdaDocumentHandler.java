@@ -154,6 +154,9 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
     }
 
     private Future<DeliveryResult> write(JournalEntry message, CdaTranslation translation, FhirServer fhir) {
+        if (translation.lacksZone()) {
+            return Future.succeededFuture(DeliveryResult.waiting(UndeliveredReason.timeZoneMissing("cda.time-zone")));
+        }
         return switch (DeliveryMode.of(message)) {
             case NORMAL -> writer(fhir, translation).run();
             case NEW_REGISTRATION ->
@@ -167,6 +170,6 @@ public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Organization
     }
 
     CdaTranslation translate(Buffer content) {
-        return CdaTranslation.of(content.getBytes(), ZoneId.of(settings.timeZone()), organization.value());
+        return CdaTranslation.of(content.getBytes(), settings.timeZone().map(ZoneId::of), organization.value());
     }
 }

@@ -1,19 +1,19 @@
 package health.countersign.gateway.cda;
 
-import health.countersign.platform.settings.Default;
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.util.Optional;
 
 /**
  * Settings for CDA documents.
  *
- * @param timeZone the time zone to assume for a timestamp if neither that timestamp nor the document's own time has a
- *     UTC offset
+ * @param timeZone the sender's time zone, for a timestamp if neither it nor the document's own time has a UTC offset.
+ *     Without this setting, a document with such a timestamp is held.
  */
-public record CdaSettings(@Default("UTC") String timeZone) {
+public record CdaSettings(Optional<String> timeZone) {
     public CdaSettings {
         try {
-            timeZone = ZoneId.of(timeZone).getId();
+            timeZone = timeZone.map(ZoneId::of).map(ZoneId::getId);
         } catch (DateTimeException unknown) {
             throw new IllegalArgumentException(
                     "requires a time zone ID such as America/Chicago for 'time-zone'", unknown);

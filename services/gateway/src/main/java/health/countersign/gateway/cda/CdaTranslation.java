@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param attention the warnings that need a person
  * @param narrativeTypes the resource types of the sections that list their facts only in their narrative
  * @param custodians the keys under which documents of the same custodian may be stored
+ * @param lacksZone whether the document has a local time whose zone is unknown. The updates must not be written then.
  */
 record CdaTranslation(
         ResourceUpdate patient,
@@ -36,14 +37,15 @@ record CdaTranslation(
         List<String> warnings,
         List<MessageWarning> attention,
         Set<String> narrativeTypes,
-        Set<String> custodians) {
+        Set<String> custodians,
+        boolean lacksZone) {
 
     /**
      * Translates a document.
      *
      * @throws InvalidDocumentException if the document cannot be read, or is not about one patient
      */
-    static CdaTranslation of(byte[] bytes, ZoneId zone, String organization) {
+    static CdaTranslation of(byte[] bytes, Optional<ZoneId> zone, String organization) {
         CdaParser.Document parsed = CdaParser.parse(bytes);
         CdaElement root = parsed.root();
         CdaTypeMapper types = new CdaTypeMapper(parsed, zone);
@@ -79,7 +81,8 @@ record CdaTranslation(
                 Stream.concat(labels.warning(root).stream(), body.attention().stream())
                         .toList(),
                 body.narrativeTypes(),
-                custodians);
+                custodians,
+                types.lacksZone());
     }
 
     private static ResourceUpdate documentUpdate(String organization, ObjectNode hash, ObjectNode content) {
@@ -107,13 +110,24 @@ record CdaTranslation(
                 warnings,
                 attention,
                 narrativeTypes,
-                custodians);
+                custodians,
+                lacksZone);
     }
 
     /** Returns a translation that is written to another Patient. */
     CdaTranslation withPatient(ResourceUpdate assigned) {
         return new CdaTranslation(
-                assigned, document, visit, groups, mapped, leftOut, warnings, attention, narrativeTypes, custodians);
+                assigned,
+                document,
+                visit,
+                groups,
+                mapped,
+                leftOut,
+                warnings,
+                attention,
+                narrativeTypes,
+                custodians,
+                lacksZone);
     }
 
     /** Returns the warnings of both kinds, followed by the number of left-out entries for each kind and reason. */
@@ -140,7 +154,7 @@ record CdaTranslation(
     private static Optional<ObjectNode> visit(CdaElement root, CdaTypeMapper types, BodyMapper body) {
         CdaElement element = root.first("componentOf/encompassingEncounter");
         ObjectNode header = body.complete(new CareMapper(types).visit(element), element);
-        if ((!header.has("period") && !header.has("type")) || !BodyMapper.isStorable(header)) {
+        if ((!header.has("period") && !header.has("type")) || !body.isStorableOrReported(header, element)) {
             return Optional.empty();
         }
         Optional<ObjectNode> listed = body.resources()

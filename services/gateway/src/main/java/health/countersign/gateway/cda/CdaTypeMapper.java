@@ -41,7 +41,7 @@ final class CdaTypeMapper {
     private final Set<String> warnings = new LinkedHashSet<>();
     private int referencedText;
 
-    CdaTypeMapper(CdaParser.Document document, ZoneId zone) {
+    CdaTypeMapper(CdaParser.Document document, Optional<ZoneId> zone) {
         CdaElement created = document.root().first("effectiveTime");
         this.narrative = new DocumentNarrative(document);
         this.timestamps = new TimestampMapper(created.attribute("value"), zone);
@@ -51,6 +51,11 @@ final class CdaTypeMapper {
     /** Returns the time at which the document was created, or an empty string. */
     String documentTime() {
         return documentTime;
+    }
+
+    /** See {@link TimestampMapper#lacksZone}. */
+    boolean lacksZone() {
+        return timestamps.lacksZone();
     }
 
     DocumentNarrative narrative() {

@@ -18,7 +18,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -99,10 +98,9 @@ final class CommitEventReader {
     }
 
     private Future<Void> read(HttpClientResponse response) {
-        if (response.statusCode() == 410) {
-            // Releases up to 0.4.0 lack the header. With "start", the lanes without a gap are read again too.
-            events.add(
-                    new Event("gap", Objects.requireNonNullElse(response.getHeader("x-oldest-cursor"), "start"), ""));
+        String oldest = response.getHeader("x-oldest-cursor");
+        if (response.statusCode() == 410 && oldest != null) {
+            events.add(new Event("gap", oldest, ""));
             return Future.succeededFuture();
         }
         if (response.statusCode() != 200) {

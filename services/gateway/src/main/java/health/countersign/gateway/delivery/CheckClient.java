@@ -2,7 +2,6 @@ package health.countersign.gateway.delivery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.gateway.journal.UndeliveredReason;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -15,7 +14,7 @@ import java.util.Set;
  * UnavailableException} while the service is unavailable.
  */
 public final class CheckClient {
-    /** The error code for a check that cannot be stored until an amendment enables the protocol feature. */
+    /** The error code for a write that must wait until the members have amended the consortium. */
     public static final String AMENDMENT_MISSING = "amendment-missing";
 
     private static final String CHECKS = "/v1/checks";
@@ -24,32 +23,9 @@ public final class CheckClient {
     private static final int MAX_VALUE_LENGTH = 200;
 
     private final MemberServiceConnection service;
-    private boolean enabled;
 
     public CheckClient(MemberServiceConnection service) {
         this.service = service;
-    }
-
-    /** Returns whether the service is newer than release 0.4.0, and so has the routes for checks. */
-    public Future<Boolean> isSupported() {
-        return amendments().map(CheckClient::listsFeature);
-    }
-
-    /** Returns whether the consortium stores checks. No amendment can disable a feature, so "true" is cached. */
-    public Future<Boolean> isEnabled() {
-        return enabled
-                ? Future.succeededFuture(true)
-                : amendments()
-                        .map(body -> body.path("amendments").valueStream().anyMatch(CheckClient::listsFeature))
-                        .onSuccess(found -> enabled |= found);
-    }
-
-    private Future<ObjectNode> amendments() {
-        return get("/v1/consortium/amendments");
-    }
-
-    private static boolean listsFeature(JsonNode holder) {
-        return holder.path("forms").valueStream().anyMatch(name -> name.asText().equals(ProtocolFeature.CHECKS.wire()));
     }
 
     /** Stores a check. While it awaits approval, it blocks later versions of itself, which must be compared with it. */
@@ -77,13 +53,13 @@ public final class CheckClient {
         UndeliveredReason reason = UndeliveredReason.of(code, detail);
         return code.equals(AMENDMENT_MISSING)
                         || reply.status() >= 500
-                        || Set.of(404, 408, 429).contains(reply.status())
+                        || Set.of(408, 429).contains(reply.status())
                 ? DeliveryResult.held(reason)
                 : DeliveryResult.refused(reason).nonBlocking();
     }
 
     /**
-     * Returns the checks that match a parameter, from all pages. An older service has none.
+     * Returns the checks that match a parameter, from all pages.
      *
      * @param parameter {@code since}, {@code number} or {@code response}
      */
@@ -110,14 +86,13 @@ public final class CheckClient {
         });
     }
 
-    /** Returns the body of a response, or an empty object if the service lacks the route. */
     private Future<ObjectNode> get(String path) {
-        return service.get(path).map(reply -> switch (reply.status()) {
-            case 200 -> reply.body();
-            case 404 -> FhirServer.JSON.createObjectNode();
-            default ->
+        return service.get(path).map(reply -> {
+            if (reply.status() != 200) {
                 throw new UnavailableException("The organization's service returned HTTP %d. %s"
                         .formatted(reply.status(), reply.body().path("detail").asText()));
+            }
+            return reply.body();
         });
     }
 }

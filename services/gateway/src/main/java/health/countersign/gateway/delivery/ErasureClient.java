@@ -31,7 +31,6 @@ public final class ErasureClient {
     private final MemberServiceConnection service;
     private final InstantSource clock;
     private final Duration retention;
-    private boolean supported = true;
     private boolean reachable = true;
 
     /**
@@ -67,14 +66,9 @@ public final class ErasureClient {
         this.retention = retention;
     }
 
-    /** Returns the erasure revision, or an empty string if nothing was erased or the service lacks this route. */
+    /** Returns the erasure revision, or an empty string if nothing was erased. */
     Future<String> revision() {
         return post(List.of()).map(body -> body.path("revision").asText());
-    }
-
-    /** Returns false if the service's last response showed that it is release 0.4.0 or earlier. */
-    boolean isSupported() {
-        return supported;
     }
 
     /** Returns false if the last request got no response. */
@@ -134,8 +128,7 @@ public final class ErasureClient {
         return service.postInBackground("/v1/message-erasures", request)
                 .andThen(done -> reachable = done.succeeded())
                 .map(reply -> {
-                    supported = reply.status() != 404 && reply.status() != 405;
-                    if (supported && reply.status() != 200) {
+                    if (reply.status() != 200) {
                         throw new UnavailableException(
                                 "The organization's service returned HTTP " + reply.status() + ".");
                     }

@@ -117,10 +117,7 @@ public final class ErasureScheduler {
         return Future.succeededFuture();
     }
 
-    /**
-     * Health check that fails if the gateway has not been up to date with the erasures during the last minute. A
-     * service of release 0.4.0 reports no erasures. That is normal during an upgrade, so it is not a failure.
-     */
+    /** Health check that fails if the gateway has not been up to date with the erasures during the last minute. */
     public Future<Void> available() {
         return caughtUp.plus(MAX_LAG).isAfter(clock.instant())
                 ? Future.succeededFuture()
@@ -175,8 +172,7 @@ public final class ErasureScheduler {
 
     /** Logs a problem once, and not again until it has ended or changed. */
     private void logChange(AsyncResult<Void> poll) {
-        String tooOld = client.isSupported() ? "" : "the organization's service has not been upgraded";
-        String warning = poll.failed() ? poll.cause().getClass().getName() : tooOld;
+        String warning = poll.failed() ? poll.cause().getClass().getName() : "";
         if (!warning.isEmpty() && !warning.equals(lastWarning)) {
             LOG.atWarn()
                     .addKeyValue("failure", warning)

@@ -204,11 +204,7 @@ final class FhirServerClient implements FhirServer {
                         ConfidentialityCodes.ofResource(reply.body()).stream().collect(Collectors.toSet());
                 return new DeliveryResult(MessageState.DELIVERED, "", List.of(), label);
             }
-            DeliveryResult failure = failure(reply.status(), reply.body(), "");
-            // A service of an earlier release ignores the parameter, and refuses data that was collected again.
-            return newRegistration && failure.state() == MessageState.REFUSED
-                    ? DeliveryResult.delivered(List.of())
-                    : failure;
+            return failure(reply.status(), reply.body(), "");
         });
     }
 
@@ -263,7 +259,12 @@ final class FhirServerClient implements FhirServer {
                 .collect(Collectors.toSet());
         boolean conflict = codes.stream().anyMatch(CONFLICT_CODES::contains);
         String description = truncate(prefix + describeIssues(outcome), MAX_REFUSAL_LENGTH);
-        boolean retryable = status >= 500 || status == 408 || status == 429 || conflict;
+        // A service of release 0.5.0 reports a missing amendment with status 422.
+        boolean retryable = status >= 500
+                || status == 408
+                || status == 429
+                || conflict
+                || codes.contains(CheckClient.AMENDMENT_MISSING);
         return new DeliveryResult(
                 retryable ? MessageState.WAITING : MessageState.REFUSED, description, List.of(), codes);
     }

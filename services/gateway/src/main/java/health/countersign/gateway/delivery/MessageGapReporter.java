@@ -89,14 +89,14 @@ record MessageGapReporter(MemberServiceConnection service) {
         return request;
     }
 
-    /** A service of an earlier release lacks the route. That must not stop the delivery of messages. */
+    /** A report that the service refuses is not repeated, because it would block the patient's messages forever. */
     private static boolean isFinal(JournalEntry message, int status) {
         boolean isTransient = status >= 500 || status == 429;
         if (status != 204 && !isTransient) {
             LOG.atWarn()
                     .addKeyValue("messageId", message.id())
                     .addKeyValue("status", status)
-                    .log("the service did not accept the report of entries that were not stored; upgrade the service");
+                    .log("the service did not accept the report of entries that were not stored");
         }
         return !isTransient;
     }

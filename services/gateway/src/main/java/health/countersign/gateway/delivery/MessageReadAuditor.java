@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.SensitiveMessageDetails;
-import health.countersign.platform.auth.PrivacyMode;
-import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import io.vertx.core.Future;
@@ -15,16 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records reads of stored messages in the audit log of the organization's service. Send the response only after the
- * returned future succeeds. If the read cannot be recorded, it is denied in strict privacy mode. In legacy mode it is
- * allowed and written to the application log. Call this class on the event loop.
+ * returned future succeeds. If the read cannot be recorded, it is denied. Call this class on the event loop.
  */
-public record MessageReadAuditor(MemberServiceConnection service, MessageReceiver receiver, PrivacyMode privacy) {
-    private static final Logger LOG = LoggerFactory.getLogger(MessageReadAuditor.class);
+public record MessageReadAuditor(MemberServiceConnection service, MessageReceiver receiver) {
     private static final String PATIENTS = "patients";
 
     /** Records that the request's user reads the given content of a stored message. */
@@ -81,10 +75,7 @@ public record MessageReadAuditor(MemberServiceConnection service, MessageReceive
                                 .orElse(details.patients()));
             });
         }
-        return post(context, read)
-                .recover(failure -> handleUnrecorded(context, read, failure))
-                .map(true)
-                .otherwise(false);
+        return post(context, read).map(true).otherwise(false);
     }
 
     /**
@@ -130,14 +121,16 @@ public record MessageReadAuditor(MemberServiceConnection service, MessageReceive
 
     private Future<Void> record(RoutingContext context, ObjectNode read, Future<Void> prepared) {
         return prepared.compose(v -> post(context, read))
-                .recover(failure -> failure instanceof UnavailableException
-                        ? handleUnrecorded(context, read, failure)
-                        : Future.failedFuture(failure));
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof UnavailableException
+                                ? Problems.unavailable(
+                                        "The read could not be recorded in the audit log. " + failure.getMessage())
+                                : failure));
     }
 
     /**
      * Returns the keys by which the journal finds the X12 messages of the patients with an identifier, and records the
-     * user's search. Returns empty if the service is unavailable or too old.
+     * user's search. Returns empty if the service is unavailable.
      */
     public Future<Optional<List<String>>> recordSearch(RoutingContext context, String identifier) {
         ObjectNode request = FhirServer.JSON.createObjectNode().put("identifier", identifier);
@@ -174,17 +167,5 @@ public record MessageReadAuditor(MemberServiceConnection service, MessageReceive
                 Future.failedFuture(
                         new UnavailableException("The organization's service returned HTTP " + reply.status() + "."));
         };
-    }
-
-    private Future<Void> handleUnrecorded(RoutingContext context, ObjectNode read, Throwable failure) {
-        if (privacy == PrivacyMode.STRICT) {
-            return Future.failedFuture(
-                    Problems.unavailable("The read could not be recorded in the audit log. " + failure.getMessage()));
-        }
-        LOG.atWarn()
-                .addKeyValue("subject", BearerAuthHandler.caller(context).subject())
-                .addKeyValue("messageId", read.path("message").asText())
-                .log("served message data without an audit log entry, because auth.privacy is legacy");
-        return Future.succeededFuture();
     }
 }

@@ -56,7 +56,27 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
     private final ApplicationAcknowledger applicationAcks;
 
     /** A parsed HL7 v2 message in the form in which the gateway stores it, together with the ACK for its sender. */
-    private record ParsedMessage(ParsedIncomingMessage incoming, Acknowledgment acknowledge) {}
+    private record ParsedMessage(ParsedIncomingMessage incoming, Acknowledgment acknowledge) {
+        /** Adds a warning about the whole batch. It comes first, so that a size limit omits it last. */
+        ParsedMessage withBatchWarning(Hl7Error warning) {
+            MessageWarning attention = MessageWarning.attention(
+                    "The batch that ends with this message may be incomplete. " + warning.describe());
+            return new ParsedMessage(
+                    new ParsedIncomingMessage(
+                            incoming.content(),
+                            incoming.type(),
+                            incoming.numbers(),
+                            incoming.patients(),
+                            incoming.rejection(),
+                            Stream.concat(Stream.of(attention), incoming.warnings().stream())
+                                    .toList()),
+                    new Acknowledgment(
+                            acknowledge.message(),
+                            acknowledge.error(),
+                            Stream.concat(Stream.of(warning), acknowledge.warnings().stream())
+                                    .toList()));
+        }
+    }
 
     /**
      * Creates the handler for the HL7 v2 messages of one MLLP endpoint.
@@ -69,11 +89,12 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
         this.name = name;
         this.charset = Charset.forName(settings.charset());
         this.defaults = new SenderDefaults(
-                ZoneId.of(settings.timeZone()),
+                settings.timeZone().map(ZoneId::of),
                 settings.systems(),
                 organization.value(),
                 settings.role() == EndpointSettings.Role.BILLING,
-                settings.updates() == EndpointSettings.Updates.REPLACE);
+                settings.updates() == EndpointSettings.Updates.REPLACE,
+                settings.takeTests());
         this.clock = clock;
         this.applicationAcks = new ApplicationAcknowledger(name, settings, clock);
     }
@@ -99,7 +120,12 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                             Hl7Error.Code.INTERNAL,
                             "The batch exceeds the limit of " + MAX_BATCH_SIZE + " messages."));
         }
-        List<ParsedMessage> all = batch.messages().stream().map(this::parse).toList();
+        List<ParsedMessage> all =
+                new ArrayList<>(batch.messages().stream().map(this::parse).toList());
+        int last = all.size() - 1;
+        if (last >= 0) {
+            batch.incomplete().ifPresent(warning -> all.set(last, all.get(last).withBatchWarning(warning)));
+        }
         return new ParseResult(all.stream().map(ParsedMessage::incoming).toList(), stored -> {
             List<Buffer> acks = IntStream.range(0, all.size())
                     .mapToObj(i -> acknowledge(all.get(i).acknowledge(), stored.get(i), all.size()))
@@ -107,7 +133,8 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
             return batch.wrapped()
                     ? Acknowledgment.batch(
                             acks,
-                            stored.isEmpty() ? clock.instant() : stored.get(0).received())
+                            stored.isEmpty() ? clock.instant() : stored.get(0).received(),
+                            batch.incomplete())
                     : acks.get(0);
         });
     }
@@ -159,7 +186,7 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                     .collect(Collectors.toSet());
             return toParsedMessage(
                     content,
-                    new Acknowledgment(message, Optional.empty(), translation.warnings()),
+                    new Acknowledgment(message, Optional.empty(), ackWarnings(translation)),
                     patients,
                     translation.statusWarnings());
         } catch (InvalidMessageException invalid) {
@@ -178,6 +205,18 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
             return toParsedMessage(
                     content, new Acknowledgment(message, Optional.of(error), List.of()), Set.of(), List.of());
         }
+    }
+
+    private List<Hl7Error> ackWarnings(Hl7ToFhirTranslation translation) {
+        Stream<Hl7Error> hold = translation.lacksZone()
+                ? Stream.of(new Hl7Error(
+                        Hl7Error.Code.INTERNAL, "MSH^1^7", zoneMissing().text()))
+                : Stream.empty();
+        return Stream.concat(hold, translation.warnings().stream()).toList();
+    }
+
+    private UndeliveredReason zoneMissing() {
+        return UndeliveredReason.timeZoneMissing("mllp." + name + ".time-zone");
     }
 
     private static ParsedMessage toParsedMessage(
@@ -209,15 +248,23 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                     return done;
                 })
                 .recover(failure -> failure instanceof InvalidMessageException invalid
-                        ? Future.succeededFuture(
-                                DeliveryResult.refused(invalid.error().describe()))
+                        ? Future.succeededFuture(refusal(invalid.error()))
                         : Future.failedFuture(failure));
+    }
+
+    /** A test message that was queued under other settings must not block the patient's real messages. */
+    private static DeliveryResult refusal(Hl7Error error) {
+        DeliveryResult refused = DeliveryResult.refused(error.describe());
+        return error.code() == Hl7Error.Code.PROCESSING_ID ? refused.nonBlocking() : refused;
     }
 
     /** Translates a message, and returns one step for each of its patients. The steps must run on the event loop. */
     private List<Supplier<Future<DeliveryResult>>> planDelivery(Buffer content, FhirServer fhir) {
         Hl7Message message = Hl7Message.read(content.getBytes(), charset);
         Hl7ToFhirTranslation translation = Hl7ToFhirTranslation.of(message, defaults);
+        if (translation.lacksZone()) {
+            return List.of(() -> Future.succeededFuture(DeliveryResult.waiting(zoneMissing())));
+        }
         FhirServer server = translation.newRegistration() ? fhir.forNewRegistration() : fhir;
         List<PatientResourceUpdates> subjects = translation.subjects();
         // A billing office cannot write the medical section, and any other section would show the message to insurers.

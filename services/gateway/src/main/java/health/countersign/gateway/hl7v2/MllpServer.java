@@ -61,12 +61,14 @@ public final class MllpServer {
                 .setHost(settings.host())
                 .setPort(settings.port())
                 .setTcpKeepAlive(true);
-        settings.certificate()
+        settings.tls()
+                .certificate()
                 .ifPresent(certificate -> options.setSsl(true)
                         .setKeyCertOptions(new PemKeyCertOptions()
                                 .addCertPath(certificate.toString())
-                                .addKeyPath(settings.key().orElseThrow().toString())));
-        settings.clientCa()
+                                .addKeyPath(settings.tls().key().orElseThrow().toString())));
+        settings.tls()
+                .clientCa()
                 .ifPresent(authority -> options.setClientAuth(ClientAuth.REQUIRED)
                         .setTrustOptions(new PemTrustOptions().addCertPath(authority.toString())));
         server = vertx.createNetServer(options).connectHandler(this::onConnect);

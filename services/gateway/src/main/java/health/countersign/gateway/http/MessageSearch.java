@@ -18,7 +18,7 @@ record MessageSearch(List<String> keys, Optional<String> gap) {
     private static final String UPGRADING =
             "The gateway is still indexing the messages of an earlier release. Repeat the search later.";
     private static final String UNRESOLVED = "X12 messages are found only by the identifiers that they contain, because"
-            + " the organization's service is unavailable or has not been upgraded.";
+            + " the organization's service is unavailable.";
 
     /** Returns the search for a request without a number. */
     static MessageSearch none() {

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.apache.commons.io.IOUtils;
 import org.sqlite.SQLiteConfig;
-import org.sqlite.SQLiteErrorCode;
 
 /**
  * The SQLite database of the message journal. Only one gateway can open it, but a backup can read it. All methods
@@ -89,10 +88,7 @@ final class JournalDatabase {
             vacuum.setString(1, target.toString());
             vacuum.execute();
         } catch (SQLException e) {
-            String hint = e.getErrorCode() == SQLiteErrorCode.SQLITE_BUSY.code
-                    ? ". A gateway of release 0.3.0 locks its journal; stop or upgrade that gateway"
-                    : "";
-            throw new JournalException("cannot copy the journal: " + e.getMessage() + hint, e);
+            throw new JournalException("cannot copy the journal: " + e.getMessage(), e);
         }
     }
 

@@ -28,7 +28,10 @@ final class NotificationBuilder {
         this.subscription = subscription;
         this.content = subscription.channel().content();
         setReference(addParameter("subscription"), subscription.url());
-        addParameter("topic").put("valueCanonical", subscription.topic().url());
+        // The topic reveals the kind of event, so the Subscriptions Backport IG omits it from empty payloads.
+        if (content != PayloadContent.EMPTY) {
+            addParameter("topic").put("valueCanonical", subscription.topic().url());
+        }
         addParameter("status").put("valueCode", subscription.status().wire());
         addParameter("type").put("valueCode", type);
         addParameter("events-since-subscription-start").put("valueString", String.valueOf(events));

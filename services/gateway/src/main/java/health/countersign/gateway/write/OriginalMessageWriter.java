@@ -23,7 +23,7 @@ final class OriginalMessageWriter {
     private static final int MAX_BYTES = 10_000_000;
 
     /** The codes with which the server can refuse the original, before it signs anything, but accept the entries. */
-    private static final Set<String> ORIGINAL_REFUSALS = Set.of("forbidden", "amendment-missing", "entry-erased");
+    private static final Set<String> ORIGINAL_REFUSALS = Set.of("forbidden", "entry-erased");
 
     private final FhirServer fhir;
     private final OriginalMessage message;

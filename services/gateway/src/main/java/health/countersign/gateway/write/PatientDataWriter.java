@@ -73,6 +73,7 @@ public record PatientDataWriter(
                         + ". Either no hospital has registered the patient yet, or the assigning authority"
                         + " is missing from the endpoint's 'systems' setting."));
             case REGISTERS, CORRECTS, MENTIONS -> {
+                inheritLabels(List.of());
                 UpdateBundleBuilder builder = new UpdateBundleBuilder(ownId(), List.of());
                 builder.add(subject.patient().create().put("id", ownId()));
                 yield write(builder).map(outcome -> subject.entries().isEmpty() ? outcome.nonBlocking() : outcome);
@@ -81,7 +82,20 @@ public record PatientDataWriter(
     }
 
     private Future<DeliveryResult> deliverForExistingPatient(ObjectNode patient) {
-        return new MergedPatientFinder(fhir).withMerged(patient).compose(ids -> update(patient, ids));
+        return new MergedPatientFinder(fhir)
+                .withMerged(patient)
+                .compose(ids ->
+                        update(patient, ids).compose(result -> result.then(() -> labelEarlierReports(ids.get(0)))));
+    }
+
+    /** Writes the labels separately, so that this message does not become the original of those reports. */
+    private Future<DeliveryResult> labelEarlierReports(String patient) {
+        EarlierReportLabeler labeler = new EarlierReportLabeler(subject.entries());
+        return search(patient, labeler.searches(), Set.of())
+                .map(labeler::label)
+                .compose(reports -> reports.isEmpty()
+                        ? Future.succeededFuture(DeliveryResult.delivered(List.of()))
+                        : write(fhir, reports));
     }
 
     private Future<DeliveryResult> update(ObjectNode patient, List<String> ids) {
@@ -141,15 +155,51 @@ public record PatientDataWriter(
                 entry.identifiers()
                         .forEach(identifier -> wanted.computeIfAbsent(
                                         List.of(entry.type(), "identifier"), search -> new LinkedHashSet<>())
-                                .add(FhirServer.token(
-                                                "", identifier.path("value").asText())
-                                        .substring(1)));
+                                .add(inAnySystem(identifier.path("value").asText())));
             }
         }
         return search(patient, wanted, Set.of(CONDITION, "MedicationRequest"))
+                .compose(found -> search(patient, labelSources(wanted), Set.of())
+                        .map(sources -> {
+                            inheritLabels(Stream.concat(found.stream(), sources.stream())
+                                    .toList());
+                            return found;
+                        }))
                 .compose(found -> search(patient, replaceable(patient, found), Set.of(ALLERGY, CONDITION, OBSERVATION))
                         .map(more ->
                                 Stream.concat(found.stream(), more.stream()).toList()));
+    }
+
+    static String inAnySystem(String value) {
+        return FhirServer.token("", value).substring(1);
+    }
+
+    /** Returns the searches for the entries whose labels the message inherits, except those that are already done. */
+    private Map<List<String>, Set<String>> labelSources(Map<List<String>, Set<String>> done) {
+        Map<List<String>, Set<String>> wanted = new LinkedHashMap<>();
+        subject.entries().stream()
+                .flatMap(entry -> entry.labelSources().stream())
+                .distinct()
+                .forEach(source -> {
+                    for (String type : source.types()) {
+                        Set<String> values = wanted.computeIfAbsent(
+                                List.of(type, source.parameter()), search -> new LinkedHashSet<>());
+                        source.values().forEach(value -> values.add(inAnySystem(value)));
+                    }
+                });
+        wanted.forEach((search, values) -> values.removeAll(done.getOrDefault(search, Set.of())));
+        return wanted;
+    }
+
+    /** Labels the entries like their sources. A source is either stored, or an earlier request in the message. */
+    private void inheritLabels(List<ObjectNode> stored) {
+        List<ObjectNode> sources = new ArrayList<>(stored);
+        for (ResourceUpdate entry : subject.entries()) {
+            entry.labelSources().forEach(source -> source.labelAmong(sources).ifPresent(entry::label));
+            if (entry.orderChange().isPresent()) {
+                sources.add(entry.create());
+            }
+        }
     }
 
     /** Returns the searches for the entries that the message may retract without mentioning them. */

@@ -26,6 +26,7 @@ public final class ResourceUpdate {
     private final String key;
     private final List<ObjectNode> numbers;
     private final List<Consumer<ObjectNode>> edits = new ArrayList<>();
+    private final List<LabelSource> labelSources = new ArrayList<>();
     private boolean explicitAddition;
     private String code = "";
     private String display = "";
@@ -269,6 +270,15 @@ public final class ResourceUpdate {
         return edit(resource -> Identifiers.add(
                 resource,
                 identifiers.stream().filter(identifier -> !identifier.isEmpty()).toList()));
+    }
+
+    /** Makes the resource at least as restricted as other entries of the patient. */
+    public void inheritLabelFrom(LabelSource source) {
+        labelSources.add(source);
+    }
+
+    List<LabelSource> labelSources() {
+        return labelSources;
     }
 
     /** Adds the label {@code R} or {@code V} to the resource, unless the resource is already very restricted. */

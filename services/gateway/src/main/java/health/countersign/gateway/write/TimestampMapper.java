@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /**
  * Converts HL7 v2 timestamps to FHIR. Seconds and a UTC offset are added to a time that lacks them, because FHIR
- * requires both. A date without a time remains a date.
+ * requires both. A date without a time remains a date. Not thread-safe.
  */
 public final class TimestampMapper {
     private static final Pattern TIME = Pattern.compile("(\\d{4})(?:-?(\\d\\d)(?:-?(\\d\\d)"
@@ -26,27 +26,51 @@ public final class TimestampMapper {
     private static final DateTimeFormatter OFFSET = DateTimeFormatter.ofPattern("xxx", Locale.ROOT);
     private static final int MAX_OFFSET_SECONDS = 14 * 3600;
 
-    private final ZoneId zone;
+    private final Optional<ZoneId> zone;
+    private boolean lacksZone;
 
     /**
      * Creates a mapper for the timestamps of one message.
      *
      * @param sent the message time (MSH-7). Its UTC offset is used for timestamps that have no offset of their own.
+     * @param senderZone the zone to use if the message time has no offset either
      */
-    public TimestampMapper(String sent, ZoneId defaultZone) {
-        this.zone = new TimestampMapper(defaultZone)
-                .dateTime(sent)
-                .filter(time -> time.contains("T") && sent.matches(".{10,}(Z|[+-][\\d:]{2,5})"))
-                .<ZoneId>map(time -> OffsetDateTime.parse(time).getOffset())
-                .orElse(defaultZone);
+    public TimestampMapper(String sent, Optional<ZoneId> senderZone) {
+        this.zone = offsetOf(sent).or(() -> senderZone);
     }
 
-    private TimestampMapper(ZoneId zone) {
-        this.zone = zone;
+    private static Optional<ZoneId> offsetOf(String text) {
+        Matcher time = TIME.matcher(text);
+        return time.matches()
+                        && time.group(8) != null
+                        && convert(text, ZoneOffset.UTC).isPresent()
+                ? Optional.of(ZoneOffset.of(time.group(8)))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns whether {@link #dateTime} has converted a local time whose zone is unknown. Such a time has a placeholder
+     * offset, so that the message can be validated and acknowledged, but it must not be stored.
+     */
+    public boolean lacksZone() {
+        return lacksZone;
     }
 
     /** Converts a timestamp. Empty if the string is not a valid date. */
     public Optional<String> dateTime(String text) {
+        Optional<String> time = convert(text, zone.orElse(ZoneOffset.UTC));
+        lacksZone |= zone.isEmpty()
+                && time.filter(value -> value.contains("T")).isPresent()
+                && offsetOf(text).isEmpty();
+        return time;
+    }
+
+    /** Returns the date of a timestamp, which is the same in any zone. Empty if the string is not a valid date. */
+    public static Optional<String> date(String text) {
+        return convert(text, ZoneOffset.UTC).map(time -> time.split("T", 2)[0]);
+    }
+
+    private static Optional<String> convert(String text, ZoneId zone) {
         Matcher time = TIME.matcher(text);
         if (!time.matches() || time.group(1).equals("0000")) {
             return Optional.empty();

@@ -157,15 +157,17 @@ public final class UpdateBundleBuilder {
         }
     }
 
-    /** Makes an addendum at least as restricted as the document that it adds to. */
-    private void inheritLabel(ObjectNode document) {
-        ObjectNode parent =
-                current.get(document.at("/relatesTo/0/target/reference").asText());
-        if (parent != null && document.at("/relatesTo/0/code").asText().equals("appends")) {
-            ConfidentialityCodes.highest(
-                            Stream.of(parent, document).flatMap(each -> ConfidentialityCodes.ofResource(each).stream()))
-                    .ifPresent(code -> document.set("meta", ConfidentialityCodes.labeledMeta(document, code)));
-        }
+    /** Makes a resource at least as restricted as the entry that it adds to, replaces or describes. */
+    private void inheritLabel(ObjectNode resource) {
+        List<String> inherited = Stream.of("/relatesTo/0/target", "/partOf/0", "/derivedFrom/0")
+                .flatMap(pointer -> Stream.ofNullable(
+                        current.get(resource.at(pointer).path(REFERENCE).asText())))
+                .flatMap(parent -> ConfidentialityCodes.ofResource(parent).stream())
+                .toList();
+        Optional<String> own = ConfidentialityCodes.ofResource(resource);
+        ConfidentialityCodes.highest(Stream.concat(inherited.stream(), own.stream()))
+                .filter(code -> !own.equals(Optional.of(code)))
+                .ifPresent(code -> resource.set("meta", ConfidentialityCodes.labeledMeta(resource, code)));
     }
 
     private void addReference(ResourceUpdate entry, List<ObjectNode> matches) {

@@ -4,6 +4,7 @@ import static health.countersign.gateway.x12.FhirSearchEncoder.parameter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.gateway.delivery.MemberServiceConnection;
+import health.countersign.gateway.journal.UndeliveredReason;
 import health.countersign.gateway.x12.ClaimPatientMatcher.MatchedPatient;
 import health.countersign.gateway.x12.ElementParser.DateRange;
 import health.countersign.gateway.x12.syntax.Loop;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +33,9 @@ record ClaimEncounterFinder(MemberServiceConnection service, X12Settings setting
      * operating provider, facility and billing provider.
      */
     private static final List<String> PROVIDERS = List.of("82", "71", "72", "77", "85");
+
+    /** In any zone, an instant has the same date as in one of these. */
+    private static final List<String> EXTREME_ZONES = List.of("UTC", "-12:00", "+14:00");
 
     /** A visit, and the id of the Patient on whose card it was found. */
     record Visit(String reference, String start, String patient) {}
@@ -76,8 +81,20 @@ record ClaimEncounterFinder(MemberServiceConnection service, X12Settings setting
                 .map(cards);
     }
 
+    /** The date of a visit that is recorded in UTC depends on the zone. Without a zone, all zones must agree. */
     private Future<Visit> findOne(Parsed837Claim claim, VisitQuery visitQuery, Map<String, String> cards) {
-        String query = query(claim, visitQuery);
+        List<String> zones = settings.zone().map(List::of).orElse(EXTREME_ZONES);
+        return SequentialFutures.map(zones, zone -> search(claim, query(claim, visitQuery, zone), cards))
+                .map(results -> {
+                    if (results.stream().map(Set::copyOf).distinct().count() > 1) {
+                        throw new X12Exception(
+                                UndeliveredReason.TIME_ZONE_MISSING, UndeliveredReason.explainMissingZone("x12.zone"));
+                    }
+                    return requireSingle(results.get(0), visitQuery);
+                });
+    }
+
+    private Future<List<Visit>> search(Parsed837Claim claim, String query, Map<String, String> cards) {
         Map<String, Visit> visits = new LinkedHashMap<>();
         return SequentialFutures.map(
                         cards.keySet(),
@@ -100,7 +117,7 @@ record ClaimEncounterFinder(MemberServiceConnection service, X12Settings setting
                                     }
                                     return card;
                                 }))
-                .map(asked -> requireSingle(preferNamed(claim, visits), visitQuery));
+                .map(asked -> preferNamed(claim, visits));
     }
 
     /** The service compares the note only with the visits of one card, but linked cards can each have a visit. */
@@ -142,11 +159,11 @@ record ClaimEncounterFinder(MemberServiceConnection service, X12Settings setting
                 .orElse(claim.number());
     }
 
-    private String query(Parsed837Claim claim, VisitQuery visitQuery) {
+    private String query(Parsed837Claim claim, VisitQuery visitQuery, String zone) {
         List<String> query = new ArrayList<>(List.of(
                 parameter("from", visitQuery.days.from()),
                 parameter("to", visitQuery.days.to()),
-                parameter("zone", settings.zone()),
+                parameter("zone", zone),
                 parameter("number", visitNumber(claim))));
         visitQuery.providers.forEach(npi -> query.add(parameter("provider", Claim837Mapper.NPI + "|" + npi)));
         visitQuery.providers.stream()

@@ -148,7 +148,8 @@ record ClaimFile(List<FunctionalGroup> parts, List<String> problems, List<Parsed
                         ? Optional.of(UndeliveredReason.of(
                                 "test-file",
                                 "The claim is valid but was not submitted, because the file is marked as"
-                                        + " a test (ISA15 is T). Resend it with P (production), or enable the"
+                                        + " a test (ISA15 is T or otherwise not P)."
+                                        + " Resend it with P (production), or enable the"
                                         + " gateway setting 'x12.take-tests'."))
                         : Optional.empty());
     }

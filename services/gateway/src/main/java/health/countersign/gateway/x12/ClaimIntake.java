@@ -71,7 +71,7 @@ public final class ClaimIntake {
      * @param submitted when this submission of the file began
      */
     Future<ClaimFileSubmissionReport> report(ClaimFile file, List<JournalEntry> messages, Instant submitted) {
-        ClaimFileSubmissionReport stored = new ClaimFileSubmissionReport(file, messages, settings.timeZone());
+        ClaimFileSubmissionReport stored = new ClaimFileSubmissionReport(file, messages, settings.outputZone());
         Future<ClaimFileSubmissionReport> current = stored.withRejections(submitted, fhir);
         return (stored.hasQueuedClaims() ? current.timeout(QUEUED_LOOKUP_SECONDS, TimeUnit.SECONDS) : current)
                 .recover(failure -> failure instanceof UnavailableException || failure instanceof TimeoutException

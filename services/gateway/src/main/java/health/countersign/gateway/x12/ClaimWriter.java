@@ -10,17 +10,13 @@ import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Writes a Claim to the FHIR server, with its own 837 as an attachment. */
 public record ClaimWriter(FhirServer fhir) {
     /** The size above which an entry may not fit into one change. A large attachment is stored separately. */
     private static final int MAX_BYTES = 380_000;
-
-    private static final Set<String> ATTACHMENTS_UNAVAILABLE = Set.of("amendment-missing", "attachments-not-kept");
 
     /** Writes a new Claim. If it is too large, the copies of its 837 are left out, with a warning. */
     Future<DeliveryResult> create(ObjectNode claim, Buffer original) {
@@ -37,7 +33,7 @@ public record ClaimWriter(FhirServer fhir) {
         }
         return put(withOriginal(claim, original))
                 .compose(result -> {
-                    if (Collections.disjoint(result.codes(), ATTACHMENTS_UNAVAILABLE)) {
+                    if (!result.codes().contains("attachments-not-kept")) {
                         return Future.succeededFuture(result);
                     }
                     String text =

@@ -291,11 +291,11 @@ record PayerNotice(JsonNode claim, JsonNode response, String code, String text) 
             Envelope.Route route = Envelope.Route.replyTo(
                     source.interchange(),
                     source.group().header(),
-                    LocalDateTime.ofInstant(PatientClaimHistory.received(response), settings.timeZone()));
+                    LocalDateTime.ofInstant(PatientClaimHistory.received(response), settings.outputZone()));
             List<Segment> body = Status277Writer.of(
                     List.of(new Status277Writer.Item(source, key(), statusCodes(), reason(), true)),
                     route,
-                    LocalDate.ofInstant(PatientClaimHistory.received(claim), settings.timeZone()));
+                    LocalDate.ofInstant(PatientClaimHistory.received(claim), settings.outputZone()));
             return route.write(Envelope.Kind.STATUS, List.of(Envelope.Kind.STATUS.content(0, body)), "");
         });
     }

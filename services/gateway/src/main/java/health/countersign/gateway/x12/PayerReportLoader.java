@@ -159,16 +159,12 @@ final class PayerReportLoader {
                 .filter(reference -> reference.matches("Patient/[A-Za-z0-9.-]+") && !byPatient.containsKey(reference))
                 .distinct()
                 .toList();
-        Future<Void> loaded = missing.isEmpty()
-                ? Future.succeededFuture()
-                : client.isSupported()
-                        .map(isNew -> new VersionedHistoryLoader(fhir, isNew))
-                        .compose(loader -> SequentialFutures.each(missing, patient -> loadPatient(patient, loader)));
-        return loaded.map(done -> PayerDecisions.merge(byPatient.values()));
+        return SequentialFutures.each(missing, this::loadPatient).map(done -> PayerDecisions.merge(byPatient.values()));
     }
 
-    private Future<?> loadPatient(String reference, VersionedHistoryLoader loader) {
-        return loader.load(reference)
+    private Future<?> loadPatient(String reference) {
+        return new VersionedHistoryLoader(fhir)
+                .load(reference)
                 .compose(history -> fhir.read(reference)
                         .map(patient ->
                                 PayerDecisions.of(patient.orElseGet(FhirServer.JSON::createObjectNode), history)))

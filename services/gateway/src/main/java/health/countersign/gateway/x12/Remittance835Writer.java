@@ -39,7 +39,7 @@ final class Remittance835Writer {
                     sender(self, new TextLimiter()),
                     receiver(transfers.get(0), new TextLimiter()),
                     false,
-                    LocalDateTime.ofInstant(at, settings.timeZone()));
+                    LocalDateTime.ofInstant(at, settings.outputZone()));
             List<Content> sets = new ArrayList<>();
             transfers.forEach(transfer -> sets.add(Kind.REMITTANCE.content(sets.size(), transfer.body(settings))));
             text.append(route.write(Kind.REMITTANCE, sets, ""));

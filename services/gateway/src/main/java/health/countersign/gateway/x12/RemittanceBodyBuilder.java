@@ -28,7 +28,7 @@ final class RemittanceBodyBuilder {
     RemittanceBodyBuilder(X12Settings settings, String npi, Instant received) {
         this.settings = settings;
         this.npi = npi;
-        this.produced = LocalDate.ofInstant(received, settings.timeZone());
+        this.produced = LocalDate.ofInstant(received, settings.outputZone());
     }
 
     /**

@@ -241,7 +241,7 @@ public final class RemittanceFolderWriter {
                 .filter(InsurerPaymentDecision::needsStoredCheck)
                 .toList();
         Stream<String> withoutCheck = early.stream().map(RemittanceFolderWriter::withoutCheckKey);
-        // Release 0.4.0 reported only the sum of the listed claims, so the later files for its checks do the same.
+        // The journal has no total for a check that release 0.4.0 reported, so only a first file records the total.
         return earlyPayments
                 .notesToAdd(early)
                 .compose(notes -> publish(

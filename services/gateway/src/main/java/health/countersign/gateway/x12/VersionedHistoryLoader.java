@@ -15,10 +15,8 @@ import java.util.stream.Collectors;
 /**
  * Loads a patient's claims and responses, together with the earlier versions of the responses. Without those, a payment
  * that the payer has canceled would vanish. Call it on the event loop.
- *
- * @param tagsRevisions whether the service tags the responses that have earlier versions, as release 0.4.0 does not
  */
-record VersionedHistoryLoader(FhirServer fhir, boolean tagsRevisions) {
+record VersionedHistoryLoader(FhirServer fhir) {
     /**
      * Loads the history.
      *
@@ -36,15 +34,16 @@ record VersionedHistoryLoader(FhirServer fhir, boolean tagsRevisions) {
     private Future<Map<String, List<JsonNode>>> earlierVersions(List<ObjectNode> responses) {
         Map<String, List<JsonNode>> earlier = new HashMap<>();
         return SequentialFutures.each(
-                        responses.stream().filter(this::mayBeRevised).toList(),
+                        responses.stream()
+                                .filter(VersionedHistoryLoader::isRevised)
+                                .toList(),
                         response -> versions(response, "", new ArrayList<>())
                                 .map(versions -> earlier.put(response.path("id").asText(), before(response, versions))))
                 .map(earlier);
     }
 
-    private boolean mayBeRevised(JsonNode response) {
-        return !tagsRevisions
-                || response.at("/meta/tag").findValuesAsText("code").contains("revised");
+    private static boolean isRevised(JsonNode response) {
+        return response.at("/meta/tag").findValuesAsText("code").contains("revised");
     }
 
     /** Returns all versions of a response, newest first. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,7 +14,8 @@ import java.util.Optional;
  * Settings for exchanging X12 files.
  *
  * @param role whether the gateway serves a provider or a payer
- * @param zone the time zone of the dates in claims and responses
+ * @param zone the time zone of the dates in claims and responses. Without it, a claim is held if its visits depend on
+ *     the zone.
  * @param providers maps a provider's National Provider Identifier (NPI) to the organization that records the provider's
  *     visits. A provider needs an entry here if that organization's Encounters contain no NPI.
  * @param payers the known payers, by their X12 payer id
@@ -30,7 +32,7 @@ import java.util.Optional;
  */
 public record X12Settings(
         @Default("provider") Role role,
-        @Default("UTC") String zone,
+        Optional<String> zone,
         Map<String, OrganizationId> providers,
         Map<String, PayerSettings> payers,
         Map<String, PayeeSettings> payees,
@@ -43,7 +45,7 @@ public record X12Settings(
 
     public X12Settings {
         try {
-            zone = ZoneId.of(zone).getId();
+            zone = zone.map(ZoneId::of).map(ZoneId::getId);
         } catch (DateTimeException unknown) {
             throw new IllegalArgumentException("requires a time zone ID such as America/Chicago for 'zone'", unknown);
         }
@@ -105,7 +107,8 @@ public record X12Settings(
                 id, new PayerSettings(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
-    public ZoneId timeZone() {
-        return ZoneId.of(zone);
+    /** Returns the zone in which the gateway dates the files that it writes. Never use it to interpret input. */
+    public ZoneId outputZone() {
+        return zone.map(ZoneId::of).orElse(ZoneOffset.UTC);
     }
 }

@@ -23,6 +23,7 @@ import java.time.ZoneId;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class CdaTranslationTest {
     private static final String PLAIN = document("", "");
 
     private static CdaTranslation translate(byte[] bytes) {
-        return CdaTranslation.of(bytes, ZoneId.of("Europe/Berlin"), "hospital-a");
+        return CdaTranslation.of(bytes, Optional.of(ZoneId.of("Europe/Berlin")), "hospital-a");
     }
 
     private static CdaTranslation translate(String xml) {
@@ -310,6 +311,22 @@ class CdaTranslationTest {
         assertThat(value(medication, "/dosage/0/doseAndRate/0/doseQuantity/unit"))
                 .isEqualTo("Tablet");
         assertThat(value(medication, "/note/0/text")).isEqualTo("Twice a day");
+    }
+
+    @Test
+    void everyOversizedResourceNeedsAttention() {
+        String code = "<code code='1' codeSystem='2.16.840.1.113883.6.1' displayName='" + "x".repeat(200_000) + "'/>";
+        String visit = "<componentOf><encompassingEncounter>" + code + "</encompassingEncounter></componentOf>";
+        String panel =
+                entry("organizer", 1, "", code + measurement(2, "2", "<value xsi:type='PQ' value='1' unit='g'/>"));
+
+        CdaTranslation translation = translate(document(visit, problem("", "1", "x".repeat(200_000)) + panel));
+
+        assertThat(translation.attention())
+                .filteredOn(warning -> warning.text().contains("too large"))
+                .map(warning -> warning.missingType())
+                .containsExactlyInAnyOrder("Condition", "DiagnosticReport", "Encounter");
+        assertThat(translation.entries()).map(update -> update.type()).containsExactly("Observation");
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +42,7 @@ class ClinicalStatusTest {
     private static final String ALLERGIES = "<code code='48765-2'/>";
 
     private static CdaTranslation translate(String header, String section) {
-        return CdaTranslation.of(document(header, section).getBytes(UTF_8), ZoneOffset.UTC, "hospital-a");
+        return CdaTranslation.of(document(header, section).getBytes(UTF_8), Optional.of(ZoneOffset.UTC), "hospital-a");
     }
 
     private static List<ObjectNode> resources(String section) {

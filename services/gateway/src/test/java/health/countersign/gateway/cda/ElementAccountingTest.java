@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -155,7 +156,7 @@ class ElementAccountingTest {
     private CdaTranslation translate(Element part) throws TransformerException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         serializer.transform(new DOMSource(part.getOwnerDocument()), new StreamResult(bytes));
-        return CdaTranslation.of(bytes.toByteArray(), ZoneId.of("UTC"), "hospital-a");
+        return CdaTranslation.of(bytes.toByteArray(), Optional.of(ZoneId.of("UTC")), "hospital-a");
     }
 
     private static List<Node> values(Element element) {

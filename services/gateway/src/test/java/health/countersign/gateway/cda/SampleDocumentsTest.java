@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,8 @@ class SampleDocumentsTest {
             // Some samples have no patient identifier. ISO 8859-1 leaves all other bytes as they are.
             String xml = Files.readString(folder.resolve(sample.getKey()), ISO_8859_1)
                     .replaceFirst("<patientRole[^>]*>", "$0<id root='2.999.1' extension='P1'/>");
-            CdaTranslation translation = CdaTranslation.of(xml.getBytes(ISO_8859_1), ZoneId.of("UTC"), "hospital-a");
+            CdaTranslation translation =
+                    CdaTranslation.of(xml.getBytes(ISO_8859_1), Optional.of(ZoneId.of("UTC")), "hospital-a");
             List<ObjectNode> resources = Stream.of(
                             Stream.of(translation.patient(), translation.document()),
                             translation.visit().stream(),
@@ -71,7 +73,8 @@ class SampleDocumentsTest {
         for (Map.Entry<String, JsonNode> sample :
                 FhirServer.JSON.readTree(folder.resolve("counts.json").toFile()).properties()) {
             String xml = Files.readString(folder.resolve(sample.getKey()), ISO_8859_1);
-            CdaTranslation first = CdaTranslation.of(xml.getBytes(ISO_8859_1), ZoneId.of("UTC"), "hospital-a");
+            CdaTranslation first =
+                    CdaTranslation.of(xml.getBytes(ISO_8859_1), Optional.of(ZoneId.of("UTC")), "hospital-a");
             String sender =
                     EntryUpdates.sender("hospital-a", first.document().create().path("custodian"));
             List<ResourceUpdate> repeated = first.entries().stream()

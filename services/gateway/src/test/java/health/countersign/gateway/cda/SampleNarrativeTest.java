@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -76,7 +77,7 @@ class SampleNarrativeTest {
         TransformerFactory.newDefaultInstance()
                 .newTransformer()
                 .transform(new DOMSource(sample), new StreamResult(bytes));
-        for (ResourceUpdate update : CdaTranslation.of(bytes.toByteArray(), ZoneOffset.UTC, "hospital-a")
+        for (ResourceUpdate update : CdaTranslation.of(bytes.toByteArray(), Optional.of(ZoneOffset.UTC), "hospital-a")
                 .entries()) {
             ObjectNode resource = update.create();
             if (resource.at("/identifier/0/system").asText().endsWith(MARKER)) {

@@ -66,8 +66,8 @@ class SampleReconciliationTest {
         Path folder = SampleDataLocator.folder("ccda/vendors");
         UpdateBundleBuilder builder = new UpdateBundleBuilder("P", List.of());
         for (String name : ALICE_NEWMAN) {
-            CdaTranslation translation =
-                    CdaTranslation.of(Files.readAllBytes(folder.resolve(name)), ZoneOffset.UTC, "hospital-a");
+            CdaTranslation translation = CdaTranslation.of(
+                    Files.readAllBytes(folder.resolve(name)), Optional.of(ZoneOffset.UTC), "hospital-a");
             builder.add(translation.document());
             builder.addAll(translation.entries());
         }

@@ -134,7 +134,8 @@ class ApplicationAcknowledgmentTest {
     private void restartWithReturnAddress() {
         Map<String, Object> address = Map.of("host", "127.0.0.1", "port", sender.port);
         fixture.stop();
-        fixture.start(Map.of("mllp", Map.of("care", Map.of("port", 0, "application-acks", address))));
+        fixture.start(
+                Map.of("mllp", Map.of("care", Map.of("port", 0, "time-zone", "UTC", "application-acks", address))));
     }
 
     private static String result(String patient, String applicationAckType, String value) {

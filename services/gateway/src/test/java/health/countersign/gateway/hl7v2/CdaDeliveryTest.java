@@ -164,7 +164,7 @@ class CdaDeliveryTest extends CdaDeliveryTestBase {
     @Test
     void endpointNamedCdaKeepsItsName() {
         fixture.stop();
-        fixture.start(Map.of("mllp", Map.of("cda", Map.of("port", 0))));
+        fixture.start(Map.of("mllp", Map.of("cda", Map.of("port", 0, "time-zone", "UTC"))));
         assertThat(fixture.http("POST", "/v1/messages?format=cda", GatewayFixture.message("ADT^A31", "P1"))
                         .body())
                 .contains("MSA|AA");

@@ -286,9 +286,7 @@ class CheckRemittanceTest extends CheckRemittanceTestBase {
 
     @Test
     void responseOfAnOlderReleaseIsRecognizedAndItsCheckIsNotWrittenTwice() throws IOException {
-        service.upgraded.set(false);
-        service.amended.set(false);
-        send(CHECK, "delivered claim-unknown delivered");
+        recordWithoutStoringTheCheck(CHECK);
         ObjectNode response = responses().get(0);
         fixture.service.resources.values().remove(response);
         store(response.put(
@@ -301,7 +299,6 @@ class CheckRemittanceTest extends CheckRemittanceTestBase {
         serveProvider();
         assertThat(awaitFiles(1).get(0)).contains("BPR*I*90*", "CS:OTHER CLAIMS OF THIS CHECK*-40");
 
-        service.upgraded.set(true);
         service.amended.set(true);
         servePayer(Map.of());
         send(CHECK.replace("*1000*", "*1100*"), "delivered claim-unknown delivered");
@@ -318,14 +315,13 @@ class CheckRemittanceTest extends CheckRemittanceTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void lateClaimOfACheckThatWasNotStoredDoesNotRepeatTheTotal(boolean isStoredLater) throws IOException {
-        service.amended.set(false);
         String file = remittance(
                 "120",
                 KNOWN
                         + PAPER.replace("ROE*CY****MI*M-200", "MUNOZ*ELENA")
                                 .replace("*50*40", "*185.5*40")
                                 .replace("*45*10", "*45*145.5"));
-        send(file, "delivered claim-unknown delivered");
+        recordWithoutStoringTheCheck(file);
         serveProvider();
         String first = awaitFiles(1).get(0);
 
@@ -333,7 +329,10 @@ class CheckRemittanceTest extends CheckRemittanceTestBase {
         store((ObjectNode) StubService.json(late.toString().replace("P-1001", "PAPER-1")));
         service.amended.set(isStoredLater);
         servePayer(Map.of());
-        send(isStoredLater ? file.replace("*1000*", "*1100*") : file, "delivered delivered delivered");
+        if (isStoredLater) {
+            send(file.replace("*1000*", "*1100*"), "delivered delivered delivered");
+        }
+        eventually(() -> assertThat(responses()).hasSize(2));
         serveProvider();
 
         assertThat(awaitFiles(2))
@@ -342,6 +341,17 @@ class CheckRemittanceTest extends CheckRemittanceTestBase {
                 .asString()
                 .contains("BPR*H*0*", "CLP*PAPER-1*", "CS:OTHER CLAIMS OF THIS CHECK*40")
                 .doesNotContain("CLP*P-1001");
+    }
+
+    /** Records the first claim's response after the check was discarded, so that it has the check's total. */
+    private void recordWithoutStoringTheCheck(String file) {
+        service.amended.set(false);
+        fixture.service.resources.values().remove(claim);
+        JsonNode report = send(file, "claim-unknown claim-unknown amendment-missing");
+        fixture.http("DELETE", "/v1/messages/" + report.at("/checks/0/message").asText(), "");
+        store(claim);
+        servePayer(Map.of());
+        eventually(() -> assertThat(responses()).hasSize(1));
     }
 
     @Test
@@ -361,16 +371,13 @@ class CheckRemittanceTest extends CheckRemittanceTestBase {
                         "BPR*I*90*C*ACH************20260321", "PLB*1234567893*20261231*WO:OLD-77 DOE*30*CS:ERASED*-40");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void canceledResponseIsReversedAndThePayerCanDecideAgain(boolean isUpgraded) throws IOException {
-        service.upgraded.set(isUpgraded);
-        service.amended.set(isUpgraded);
+    @Test
+    void canceledResponseIsReversedAndThePayerCanDecideAgain() throws IOException {
         send(remittance("80", KNOWN), "delivered delivered");
         ObjectNode paid = StubCheckService.stamp(responses().get(0), "1");
         service.earlier.put("ClaimResponse/" + paid.path("id").asText(), paid);
         ObjectNode canceled = StubCheckService.stamp(paid.deepCopy().put("status", "cancelled"), "2");
-        canceled.withObject("/meta/tag/0").put("code", isUpgraded ? "revised" : "other");
+        canceled.withObject("/meta/tag/0").put("code", "revised");
         store(canceled);
 
         send(remittance("80", KNOWN).replace("EFT-7", "EFT-8"), "delivered delivered");

@@ -97,7 +97,13 @@ class ClinicalWarningStatusTest {
         assertThat(status(listed).at("/attention/0").asText()).contains("does not find it now");
         currentWarnings.set("");
         assertThat(status(listed).at("/attention/0").asText()).contains("cannot be shown", "HTTP 503");
-        fixture.service.unavailable.set(true);
+        fixture.intercept(context -> {
+            if (context.request().path().equals("/v1/message-warnings")) {
+                context.request().connection().close();
+            } else {
+                context.next();
+            }
+        });
         assertThat(status(listed).at("/attention/0").asText()).contains("cannot be shown", "is unavailable");
     }
 

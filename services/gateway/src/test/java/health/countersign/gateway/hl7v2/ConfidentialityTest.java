@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.http.HttpServer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -139,36 +140,102 @@ class ConfidentialityTest {
                 .containsExactly("R", "R", "");
     }
 
+    /** The order has the number P1 and the code T. A slash separates the segments. */
+    @ParameterizedTest
+    @CsvSource({
+        "ORU^R01, OBR|1|P1|F1|T^Test/OBX|1|NM|X||1, Observation",
+        "ORU^R01, OBR|1|P1|F1|REFLEX^Other/OBX|1|NM|X||1, Observation",
+        "ORU^R01, ORC|RE|P1^EHR/OBR|1||F1|LAB^Other/OBX|1|NM|X||1, DiagnosticReport",
+        "ORU^R01, OBR|1||F2|CHILD^Other|||||||||||||||||||||||||P1/OBX|1|NM|X||1, Observation",
+        "OUL^R21, OBR|1|P1|F1|LAB^Other/OBX|1|NM|X||1/SPM|1|||BLD, Specimen",
+        "ORM^O01, ORC|XO|P1/OBR|1|P1||T^Test/OBX|1|NM|X||1, Observation",
+        "ORM^O01, ORC|CH|P2||||||P1/OBR|1|P2||CHILD^Other, ServiceRequest",
+        "RDE^O11, ORC|NW|P2||||||P1/RXE||1^Biktarvy, MedicationRequest",
+        "MDM^T02, TXA|1|DS||||||||||D1||P1/OBX|1|TX|N||Notes, DocumentReference",
+        "VXU^V04, ORC|RE|P1/RXA|0|1|20261201||62^HPV^CVX, Immunization",
+        "SIU^S12, SCH|A1||||||||||^^^202612230900^202612230930|||||||||||||||P1, Appointment"
+    })
+    void laterMessageInheritsTheLabelOfItsOrder(String event, String segments, String type) throws IOException {
+        fixture.deliver(
+                message("ORM^O01", patient, control("V"), "OBR|1|P1||T^Test"),
+                message(event, patient, segments.split("/", -1)));
+
+        assertThat(labels(type)).containsOnly("V");
+        assertThat(labels("Media")).containsExactly("V", "V");
+    }
+
+    @Test
+    void confidentialOrderLabelsOnlyItsOwnEarlierReports() throws IOException {
+        fixture.deliver(
+                message("ORU^R01", patient, "OBR|1|P1|F1|REFLEX^Other", "OBX|1|NM|X||1"),
+                message("ORU^R01", patient, "OBR|1|P1|F2|CBC^Count", "OBX|1|NM|Y||2"),
+                message("ORU^R01", patient, "OBR|1|P2|F3|T^Test", "OBX|1|NM|Z||3"),
+                message("ORM^O01", patient, control("R"), "OBR|1|P1||T^Test", control(""), "OBR|2|P1||CBC^Count"));
+
+        assertThat(labels("DiagnosticReport")).containsExactly("R", "", "");
+    }
+
+    @Test
+    void laterReportInheritsFromAnEarlierReportOfItsOrder() throws IOException {
+        fixture.deliver(
+                message("ORU^R01", patient, control("R"), "OBR|1||F1|T^Test", "OBX|1|NM|X||1"),
+                message("ORU^R01", patient, "OBR|1||F1|REFLEX^Other", "OBX|1|NM|Y||2"),
+                message("ORU^R01", patient, "OBR|1||F2|OTHER^Unrelated", "OBX|1|NM|Z||3"));
+
+        assertThat(labels("Observation")).containsExactly("R", "R", "");
+    }
+
+    @Test
+    void resultOfAnOrdinaryOrderWithTheSameNumberStaysShared() throws IOException {
+        fixture.deliver(
+                message("ORM^O01", patient, control("R"), "OBR|1|P1||T^Test", control(""), "OBR|2|P1||CBC^Count"),
+                message("ORU^R01", patient, "OBR|1|P1||CBC^Count", "OBX|1|NM|X||1"));
+
+        assertThat(labels("Observation")).containsExactly("");
+    }
+
+    @Test
+    void replacementInheritsTheLabelOfItsDocument() throws IOException {
+        fixture.deliver(
+                document("V"), message("MDM^T10", patient, "TXA|1|DS" + "|".repeat(10) + "D2|D1", "OBX|1|TX|N||New"));
+
+        assertThat(labels("DocumentReference")).containsExactly("V", "V");
+    }
+
+    @Test
+    void laterObservationInheritsTheLabelOfItsProblem() throws IOException {
+        String problem = "|20261222|B20^HIV^I10|7";
+        fixture.deliver(
+                message("PPR^PC1", patient, "PRB|AD" + problem + "|".repeat(21) + "R"),
+                message("PPR^PC2", patient, "PRB|UC" + problem, "OBX|1|NM|X||1"));
+
+        assertThat(labels("Observation")).containsExactly("R");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PD1, 12, Y", "PV2, 22, Y", "ARV, 3, PSY", "ORC, 28, R", "DG1, 18, Y"})
+    void chargesOfAProtectedMessageAndTheirCreditsAreLabeled(String segment, int field, String value)
+            throws IOException {
+        fixture.deliver(message("ADT^A04", patient));
+        for (String dft : List.of(
+                message("DFT^P03", patient, segment + "|".repeat(field) + value, "FT1|1|1||20261222||CG|86703"),
+                message("DFT^P03", patient, "FT1|1|2||20261222||CD|86703", "FT1|2|3||20261222||CD|85025"))) {
+            fixture.send("bills", dft.getBytes(StandardCharsets.UTF_8));
+            fixture.await(dft, "delivered");
+        }
+
+        assertThat(labels("ChargeItem")).containsExactly("R", "R", "");
+    }
+
     @Test
     void warnsThatAccessRestrictionSegmentsAreNotApplied() throws IOException {
         assertThat(deliver(message("ADT^A31", patient, "ARV|1|A|PSY"))).contains("ARV^1^3", "not applied");
     }
 
     @ParameterizedTest
-    @CsvSource({"409, sharing-paused", "409, restriction-violated", "422, amendment-missing"})
-    void refusedMessageIsKeptAndCanBeResent(int status, String code) throws IOException {
-        String outcome = """
-            {"resourceType": "OperationOutcome", "issue": [{"details": {"coding": [{"code": "%s"}]}}]}
-            """.formatted(code);
-        HttpServer refusing = fixture.vertx
-                .createHttpServer()
-                .requestHandler(request -> {
-                    boolean isSearch = request.path().endsWith("_search");
-                    request.response()
-                            .setStatusCode(isSearch ? 200 : status)
-                            .end(isSearch ? "{\"resourceType\": \"Bundle\"}" : outcome);
-                })
-                .listen(0, "127.0.0.1")
-                .await();
-        String message = document("V");
-        restart(Map.of("service", "http://127.0.0.1:" + refusing.actualPort()));
-        try {
-            fixture.send(message);
-            assertThat(fixture.await(message, "refused").path("reason").asText())
-                    .contains(code);
-        } finally {
-            restart(Map.of());
-        }
+    @CsvSource({"sharing-paused", "restriction-violated"})
+    void refusedMessageIsKeptAndCanBeResent(String code) throws IOException {
+        String message = sendToRefusingService(409, code, "refused");
 
         fixture.http(
                 "POST",
@@ -178,6 +245,42 @@ class ConfidentialityTest {
 
         fixture.await(message, "delivered");
         assertThat(labels("DocumentReference")).containsExactly("V");
+    }
+
+    /** A service of release 0.5.0 responds with 422. */
+    @ParameterizedTest
+    @CsvSource({"503", "422"})
+    void messageIsHeldUntilTheConsortiumIsAmended(int status) throws IOException {
+        String message = sendToRefusingService(status, "amendment-missing", "waiting");
+
+        fixture.await(message, "delivered");
+        assertThat(labels("DocumentReference")).containsExactly("V");
+    }
+
+    /** Sends a message while the service refuses all writes, and then returns to the accepting service. */
+    private String sendToRefusingService(int status, String code, String state) throws IOException {
+        String outcome = """
+            {"resourceType": "OperationOutcome", "issue": [{"details": {"coding": [{"code": "%s"}]}}]}
+            """.formatted(code);
+        HttpServer refusing = fixture.vertx
+                .createHttpServer()
+                .requestHandler(request -> {
+                    boolean isSearch = request.path().endsWith("_search");
+                    request.response()
+                            .setStatusCode(request.path().equals("/v1/message-reads") ? 204 : isSearch ? 200 : status)
+                            .end(isSearch ? "{\"resourceType\": \"Bundle\"}" : outcome);
+                })
+                .listen(0, "127.0.0.1")
+                .await();
+        String message = document("V");
+        restart(Map.of("service", "http://127.0.0.1:" + refusing.actualPort()));
+        try {
+            fixture.send(message);
+            assertThat(fixture.await(message, state).path("reason").asText()).contains(code);
+        } finally {
+            restart(Map.of());
+        }
+        return message;
     }
 
     private static void restart(Map<String, Object> settings) {

@@ -11,6 +11,7 @@ import health.countersign.gateway.hl7v2.wire.MllpFrameDecoder;
 import health.countersign.platform.VerticleDependencies;
 import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.auth.LocalTokenIssuer;
+import health.countersign.platform.auth.SingleIssuerSettingsFactory;
 import health.countersign.platform.operations.HealthCheckRegistry;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
@@ -52,6 +53,8 @@ public final class GatewayFixture {
     public static final Duration TIMEOUT = Duration.ofMinutes(2);
     public static final String KEY = "0123456789abcdef0123456789abcdef";
     private static final OrganizationId SELF = new OrganizationId("hospital-a");
+    private static final Map<String, Object> CARE = Map.of(
+            "port", 0, "time-zone", "Europe/Berlin", "max-bytes", 100_000, "systems", Map.of("XYZ", "urn:oid:2.999.9"));
     private static final AtomicInteger CONTROL = new AtomicInteger();
 
     public final Vertx vertx = Vertx.vertx();
@@ -65,7 +68,6 @@ public final class GatewayFixture {
     private GatewayVerticle gateway;
     private SimpleMeterRegistry metrics;
     private HealthCheckRegistry health;
-    private String privacy = "legacy";
 
     public GatewayFixture(Path directory) throws IOException {
         this.directory = directory;
@@ -75,15 +77,8 @@ public final class GatewayFixture {
     }
 
     public void start(Map<String, Object> overrides) {
-        Map<String, Object> care = Map.of(
-                "port",
-                0,
-                "time-zone",
-                "Europe/Berlin",
-                "max-bytes",
-                100_000,
-                "systems",
-                Map.of("XYZ", "urn:oid:2.999.9"));
+        Map<String, Object> issuer = Map.of(
+                "issuer", "local", "jwks", "jwks.json", "organizations", SingleIssuerSettingsFactory.ORGANIZATIONS);
         Map<String, Object> settings = new HashMap<>(Map.of(
                 "organization", SELF.value(),
                 "service", "http://127.0.0.1:" + service.port,
@@ -92,15 +87,14 @@ public final class GatewayFixture {
                         Map.of(
                                 "audience",
                                 "a",
-                                "privacy",
-                                privacy,
                                 "issuers",
-                                Map.of("local", Map.of("issuer", "local", "jwks", "jwks.json")),
+                                Map.of("local", issuer),
                                 "outbound",
                                 Map.of("local", Map.of("issuer", "local", "key", "issuer.key"))),
                 "journal", Map.of("directory", "journal", "key", KEY),
                 "delivery", Map.of("longest-pause", "100ms"),
-                "mllp", Map.of("care", care, "bills", Map.of("port", 0, "role", "billing"))));
+                "mllp", Map.of("care", CARE, "bills", Map.of("port", 0, "role", "billing", "time-zone", "UTC"))));
+        settings.put("cda", Map.of("time-zone", "UTC"));
         settings.putAll(overrides);
         metrics = new SimpleMeterRegistry();
         health = new HealthCheckRegistry(metrics);
@@ -124,12 +118,6 @@ public final class GatewayFixture {
     /** Moves the gateway's clock forward. */
     public void advanceClock(Duration time) {
         clockOffset.updateAndGet(time::plus);
-    }
-
-    void restartInStrictMode() {
-        stop();
-        privacy = "strict";
-        start(Map.of());
     }
 
     public void stop() {

@@ -45,6 +45,13 @@ class GatewayTest {
     }
 
     @Test
+    void reportsTheSecurityOfMllp() {
+        assertThat(StubService.json(fixture.http("GET", "/v1/security", "").body())
+                        .toString())
+                .startsWith("{\"check\":\"mllp-tls\",\"result\":\"ok\",\"detail\":");
+    }
+
+    @Test
     void reportsErrorInAckAndStoresMessage() throws Exception {
         Map<String, String> acks = Map.of(
                 message("ADT^A04", "1").replaceFirst("\\|K\\d+\\|", "||"),
@@ -107,6 +114,17 @@ class GatewayTest {
                 .startsWith("BHS|")
                 .containsSubsequence("MSA|AA|", "MSA|AA|", "|W|", "BTS|2")
                 .hasSizeLessThan(4_093);
+    }
+
+    @Test
+    void truncatedBatchIsDeliveredAndReported() throws Exception {
+        String last = result("2", "B", "b");
+
+        String ack = fixture.send("BHS|^~\\&\r" + result("1", "A", "a") + "\r" + last);
+
+        assertThat(ack).containsSubsequence("MSA|AA|", "MSA|AA|", "ERR||BTS|100", "BTS|2|BTS: The trailer is missing.");
+        assertThat(fixture.await(last, "delivered").path("attention").toString())
+                .contains("may be incomplete");
     }
 
     @Test

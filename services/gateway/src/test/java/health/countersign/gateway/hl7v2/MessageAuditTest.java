@@ -117,15 +117,14 @@ class MessageAuditTest {
     }
 
     @Test
-    void unrecordedStatusReportNamesThePatientOnlyInLegacyMode() throws IOException {
+    void unrecordedStatusReportOmitsThePatient() throws IOException {
         List<String> paths = reportPaths(message);
-        fixture.service.unavailable.set(true);
         assertThat(paths)
                 .allSatisfy(path -> assertThat(fixture.http("GET", path, "").body())
                         .contains("|4711", "Patient/")
                         .doesNotContain("withheld"));
 
-        fixture.restartInStrictMode();
+        fixture.service.unavailable.set(true);
 
         assertThat(paths)
                 .allSatisfy(path -> assertThat(fixture.http("GET", path, "").body())
@@ -149,12 +148,11 @@ class MessageAuditTest {
     }
 
     @Test
-    void unrecordedReadIsAllowedOnlyInLegacyMode() throws IOException {
+    void unrecordedReadIsDenied() throws IOException {
         fixture.deliver(message);
-        fixture.service.unavailable.set(true);
         assertThat(readContent().body()).isEqualTo(message);
 
-        fixture.restartInStrictMode();
+        fixture.service.unavailable.set(true);
 
         assertThat(readContent().statusCode()).isEqualTo(503);
         fixture.service.unavailable.set(false);
@@ -165,7 +163,7 @@ class MessageAuditTest {
     }
 
     @Test
-    void readThatTheServiceForbidsIsDeniedInLegacyModeToo() throws IOException {
+    void readThatTheServiceForbidsIsDenied() throws IOException {
         fixture.deliver(message);
         fixture.service.messageReadStatus.set(403);
 

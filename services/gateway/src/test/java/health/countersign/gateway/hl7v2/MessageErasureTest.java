@@ -254,18 +254,8 @@ class MessageErasureTest {
         assertThat(content(id).statusCode()).isEqualTo(410);
     }
 
-    @Test
-    void serviceOfAnEarlierReleaseIsNotAnOutage() throws IOException {
-        restartWithErasureStatus(404);
-        fixture.deliver(message("ADT^A31", "P1"));
-
-        fixture.advanceClock(Duration.ofMinutes(11));
-
-        GatewayFixture.await().atMost(GatewayFixture.TIMEOUT).until(() -> fixture.isUp("erasures"));
-    }
-
     @ParameterizedTest
-    @ValueSource(ints = {403, 503})
+    @ValueSource(ints = {403, 404, 503})
     void failingErasureRouteIsReportedButDoesNotPauseDeliveries(int status) throws IOException {
         restartWithErasureStatus(status);
 

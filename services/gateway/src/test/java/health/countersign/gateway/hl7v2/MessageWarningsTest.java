@@ -20,8 +20,6 @@ class MessageWarningsTest {
                     .hasSize(25)
                     .anyMatch(warning -> warning.asText().startsWith("OBX^25^14: The value is not a valid date"));
 
-            fixture.restartInStrictMode();
-            assertThat(fixture.report(message).path("warnings")).hasSize(25);
             fixture.service.unavailable.set(true);
             assertThat(fixture.report(message).fieldNames())
                     .toIterable()

@@ -315,6 +315,10 @@ class OutboundFeedTest {
             stream(request);
             return;
         }
+        if (request.path().equals("/v1/message-reads")) {
+            request.response().setStatusCode(204).end();
+            return;
+        }
         requests.add(request.path());
         request.response()
                 .setStatusCode(responses.containsKey(request.path()) ? 200 : 404)

@@ -371,7 +371,7 @@ class RetractionTest {
         GatewayFixture adding = new GatewayFixture(directory);
         try {
             adding.stop();
-            adding.start(Map.of("mllp", Map.of("care", Map.of("port", 0, "updates", "add"))));
+            adding.start(Map.of("mllp", Map.of("care", Map.of("port", 0, "time-zone", "UTC", "updates", "add"))));
             ResultScenario other = new ResultScenario(adding);
             adding.deliver(
                     other.oru(10, obr("F"), POTASSIUM, SODIUM),

@@ -26,8 +26,8 @@ final class StubCheckService implements Handler<RoutingContext> {
     /** The earlier version of a resource, by its path. */
     final Map<String, ObjectNode> earlier = new ConcurrentHashMap<>();
 
-    final AtomicBoolean upgraded = new AtomicBoolean(true);
     final AtomicBoolean amended = new AtomicBoolean(true);
+
     final AtomicBoolean knowsPayee = new AtomicBoolean(true);
     final AtomicInteger historyReads = new AtomicInteger();
     final AtomicInteger checkSearches = new AtomicInteger();
@@ -48,11 +48,8 @@ final class StubCheckService implements Handler<RoutingContext> {
                 .filter(resource -> !resource.has("meta"))
                 .forEach(resource -> stamp(resource, "1"));
         String path = context.request().path();
-        if (path.startsWith("/v1/checks") && upgraded.get()) {
+        if (path.startsWith("/v1/checks")) {
             handleChecks(context);
-        } else if (path.equals("/v1/consortium/amendments")) {
-            context.end("{\"forms\":[\"%s\"],\"amendments\":[{\"forms\":[\"%s\"]}]}"
-                    .formatted(upgraded.get() ? "checks" : "roles", amended.get() ? "checks" : "roles"));
         } else if (path.equals("/v1/receivables")) {
             context.end(receivables());
         } else if (path.equals("/v1/message-erasures")) {
@@ -86,7 +83,9 @@ final class StubCheckService implements Handler<RoutingContext> {
             return;
         }
         ObjectNode check = (ObjectNode) StubService.json(context.body().asString());
-        if (knowsPayee.get() || check.path("payee").has("member")) {
+        if (!amended.get()) {
+            context.response().setStatusCode(422).end("{\"code\":\"amendment-missing\"}");
+        } else if (knowsPayee.get() || check.path("payee").has("member")) {
             String id = context.request().path().substring("/v1/checks/".length());
             checks.putIfAbsent(
                     id,

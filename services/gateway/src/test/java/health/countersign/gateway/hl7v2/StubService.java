@@ -73,6 +73,7 @@ final class StubService {
         });
         router.post("/fhir/:type/_search").handler(this::search);
         router.post("/fhir/Patient/$check-erased").handler(this::checkErased);
+        router.post("/v1/message-erasures").handler(context -> context.end("{}"));
         proposals.mount(router);
         router.post("/fhir").handler(this::refuse).handler(this::write);
         router.get("/fhir/Media/:id").handler(context -> {
@@ -113,8 +114,9 @@ final class StubService {
     }
 
     private void checkErased(RoutingContext context) {
-        boolean found = json(context.body().asString()).findValuesAsText("url").stream()
-                .anyMatch(path -> erased.contains(path) && !resources.containsKey(path));
+        boolean found = context.queryParam("registration").isEmpty()
+                && json(context.body().asString()).findValuesAsText("url").stream()
+                        .anyMatch(path -> erased.contains(path) && !resources.containsKey(path));
         context.response()
                 .setStatusCode(found ? 422 : 200)
                 .end(found ? "{\"issue\":[{\"diagnostics\":\"entry-erased\"}]}" : "{}");

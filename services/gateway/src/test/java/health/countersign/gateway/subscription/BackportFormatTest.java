@@ -50,8 +50,26 @@ class BackportFormatTest extends SubscriptionTestBase {
                 expected.addAll(List.of("additional-context valueReference", "trigger valueCoding"));
             }
 
+            if (List.of("heartbeat_bundle", "empty_notification_bundle").contains(sent.getKey())) {
+                // The examples name the topic, although their profile advises against that for an empty payload.
+                expected.remove("topic valueCanonical");
+            }
+
             assertThat(signature(sent.getValue())).as(sent.getKey()).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void noBundleOfAnEmptySubscriptionNamesItsTopic() {
+        String path = activate(feed("empty", "empty"));
+        records.commit(encounter("e1", "anna", "finished"));
+
+        assertThat(List.of(
+                        awaitAccepted("empty", "handshake", 1).get(0),
+                        awaitEvents("empty", 1).get(0),
+                        get(path + "/$status"),
+                        get(path + "/$events")))
+                .allSatisfy(bundle -> assertThat(bundle.toString()).doesNotContain("SubscriptionTopic", "Encounter"));
     }
 
     @Test

@@ -130,7 +130,8 @@ class VisibleFactsPropertyTest {
     private String apply(Sample sample, Random random) {
         String text = "MSH|^~\\&|S" + random.nextInt(2) + "|H|||202612221" + random.nextInt(10) + "00||" + sample.type()
                 + "|1|P|2.5.1\rPID|1||7^^^H^MR||Weber^Anna\r" + sample.segments();
-        SenderDefaults defaults = new SenderDefaults(ZoneOffset.UTC, Map.of(), "hospital-a", false, true);
+        SenderDefaults defaults =
+                new SenderDefaults(Optional.of(ZoneOffset.UTC), Map.of(), "hospital-a", false, true, false);
         ObjectNode provenance = FhirJsonBuilder.object("resourceType", "Provenance", "id", "1");
         ObjectNode agent = provenance.putArray("agent").addObject();
         agent.set("type", FhirJsonBuilder.concept("", "author"));

@@ -170,7 +170,9 @@ class ClaimFileTest {
                 "19750403|04/03/75|DMG02 is '04/03/75'",
                 "XX*1234567893|24*390000001|NM1*85 (billing provider) has no NPI",
                 "1745*CH|1745*RP|BHT06 is 'RP'",
-                "*0*P*:|*0*T*:|ISA15 is T"
+                "*0*P*:|*0*T*:|ISA15 is T",
+                "*0*P*:|*0*t*:|ISA15 is T",
+                "*0*P*:|*0*I*:|otherwise not P"
             })
     void reportsWhyClaimIsInvalid(String right, String wrong, String reason) {
         ClaimFile file = read(PROFESSIONAL.replace(right, wrong));

@@ -18,13 +18,13 @@ import java.util.List;
  *
  * <ol>
  *   <li>The format version.
- *   <li>8 bytes that identify the Kafka log. Cursors in format version 1 lack these bytes.
+ *   <li>8 bytes that identify the Kafka log.
  *   <li>The position, as variable-length integers: the sequence number, the lane count, the offsets, and the earlier
  *       offsets from which pending changes are reread.
  *   <li>An expiry time and 16 bytes that identify a one-time ticket. These are present only if a browser opened the
  *       stream with such a ticket.
- *   <li>The Kafka append time of the latest delivered event, in seconds. Earlier releases do not write this time, and
- *       ignore it when they read the position.
+ *   <li>The Kafka append time of the latest delivered event, in seconds. Webhook cursors that earlier releases stored
+ *   lack this time.
  *   <li>16 bytes of an HMAC-SHA256 that covers all of the above, the consortium and the subscriber.
  * </ol>
  *
@@ -33,7 +33,6 @@ import java.util.List;
  */
 public final class CursorCodec {
     private static final int VERSION = 2;
-    private static final int VERSION_WITHOUT_LOG = 1;
     private static final int LOG_BYTES = 8;
     private static final int MAC_BYTES = 16;
     private static final int TICKET_BYTES = 16;
@@ -150,9 +149,7 @@ public final class CursorCodec {
      * Returns false if the topics have been recreated since the cursor was issued.
      */
     private boolean isOfThisLog(ByteBuffer in) {
-        if (in.get() == VERSION_WITHOUT_LOG) {
-            return true;
-        }
+        in.get();
         byte[] logId = new byte[LOG_BYTES];
         in.get(logId);
         return Arrays.equals(logId, log);
@@ -162,8 +159,7 @@ public final class CursorCodec {
         byte[] all = bytes(cursor);
         byte[] body = Arrays.copyOf(all, all.length - MAC_BYTES);
         byte[] mac = Arrays.copyOfRange(all, body.length, all.length);
-        boolean known = body[0] == VERSION || body[0] == VERSION_WITHOUT_LOG;
-        if (!MessageDigest.isEqual(mac, mac(subscriber, body)) || !known) {
+        if (!MessageDigest.isEqual(mac, mac(subscriber, body)) || body[0] != VERSION) {
             throw new InvalidCursorException();
         }
         return ByteBuffer.wrap(body);

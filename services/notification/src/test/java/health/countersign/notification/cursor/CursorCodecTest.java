@@ -110,19 +110,6 @@ class CursorCodecTest {
     }
 
     @Test
-    void versionOneCursorBelongsToCurrentLog() {
-        CursorCodec codec = new CursorCodec(KEY, "a log", "whichever", TestMembers.LANES);
-
-        SubscriptionPosition read = codec.decode(
-                TestMembers.RIVERSIDE,
-                "AQcEAAAAAQEAAgIAAwMABAQAZAAAZQEAZgIAZwMAaAQAyAEAAMkBAQDKAQIAywEDAMwBBACsAgAArQIB"
-                        + "AK4CAgCvAgMAsAIEACFC5ibvpVJyLu1lDz46wH4");
-
-        assertThat(read.sequence()).isEqualTo(7);
-        assertThat(read.lane(3).offsets()).containsExactly(300, 301, 302, 303, 304);
-    }
-
-    @Test
     void rejectsMalformedCursor() {
         String cursor = CODEC.encode(TestMembers.RIVERSIDE, position(new Random(4)));
 

@@ -286,8 +286,9 @@ final class BatchSignatureCollector {
         ledger.advance(committed.position());
         if (committed.changes().isEmpty()) {
             // The event lists no changes, but the transaction may still have committed some. An empty list can mean
-            // that the transaction amended the consortium document. It can also mean that an older validator release
-            // could not read the transaction's changes. Therefore check the pending changes against the ledger.
+            // that the transaction amended the consortium document. It can also mean that the event was stored by a
+            // release that could not read the transaction's changes. Therefore check the pending changes against the
+            // ledger.
             ledger.markUnsure();
         }
         committed.changes().forEach(change -> components.finalizer().commit(change, output));

@@ -6,8 +6,7 @@ import java.util.List;
 
 /**
  * A persistent multimap from string keys to change ids. The first {@link #MAX_LISTED} ids of a key are stored together
- * as one list, which must fit into one Kafka changelog record. Each further id is stored as a separate entry. Earlier
- * releases can read only the list, not the separate entries.
+ * as one list, which must fit into one Kafka changelog record. Each further id is stored as a separate entry.
  */
 final class ChangeIdMultimap {
     /**

@@ -168,8 +168,7 @@ final class CommittedLane implements LaneState {
     boolean isHandedOver(Header header) {
         // Read the card's parties only after confirming that all changes on which this change depends are committed.
         // One of those changes may be a handover that replaces the parties.
-        boolean partiesDiffer = version > 1
-                && !header.opensCard()
+        boolean partiesDiffer = !header.opensCard()
                 && unmet(header).isEmpty()
                 && parties(header.card())
                         .filter(now -> !now.equals(header.parties()))

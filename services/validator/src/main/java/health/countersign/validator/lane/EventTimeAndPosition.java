@@ -7,7 +7,7 @@ import java.util.Optional;
  * The time and position of an event in the event log.
  *
  * @param time the time at which the broker appended it
- * @param sent the time by the sender's clock; empty if the sender runs an earlier release
+ * @param sent the time by the sender's clock; empty if the record lacks it, as those of releases before 0.3.0 do
  * @param order a number that increases with each event in the lane's partition
  */
 public record EventTimeAndPosition(Instant time, Optional<Instant> sent, long order) {

@@ -113,7 +113,7 @@ public final class LaneStateMachine {
         this.laneId = consortium.lanes().get(laneVerifier.lane());
         ChangeStateStore changes = new ChangeStateStore(table, laneVerifier);
         CommittedLane ledger = new CommittedLane(table, changes, laneVerifier, laneVerifier.lane(), laneId);
-        PendingChangeIndex waitIndex = new PendingChangeIndex(table, ledger);
+        PendingChangeIndex waitIndex = new PendingChangeIndex(table);
         EpochTransactionRules epochContext = epochs.at(ledger.version());
         Components restored = new Components(
                 epochContext,
@@ -254,7 +254,7 @@ public final class LaneStateMachine {
      */
     public boolean awaitsLedger() {
         return isIdle()
-                && (components.rules().version() > 1
+                && (!components.rules().epoch().usesOriginalProtocol()
                         || components.requestedEpoch().isPresent())
                 && (!components.ledger().isLedgerRead()
                         || components.ledger().isBehind()

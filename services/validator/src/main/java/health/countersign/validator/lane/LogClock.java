@@ -15,8 +15,8 @@ import java.util.Optional;
  * <p>A record normally has two timestamps, one from the broker and one from the sender. The lane's time advances only
  * to the earlier of the two.
  *
- * <p>Records from earlier releases have only the broker's timestamp. If that timestamp jumps far ahead of the lane's
- * time, it is ignored at first. The jump is accepted only when another record confirms it at least {@link
+ * <p>Records that releases before 0.3.0 wrote have only the broker's timestamp. If that timestamp jumps far ahead of
+ * the lane's time, it is ignored at first. The jump is accepted only when another record confirms it at least {@link
  * #MAX_STEADY_GAP} later.
  */
 final class LogClock {

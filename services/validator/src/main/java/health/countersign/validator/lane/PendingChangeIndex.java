@@ -3,7 +3,6 @@ package health.countersign.validator.lane;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
-import health.countersign.domain.LaneState;
 import health.countersign.domain.Touch;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,10 +34,10 @@ final class PendingChangeIndex {
     private final NavigableMap<Long, ChangeId> queue = new TreeMap<>();
     private final NavigableMap<Long, Set<ChangeId>> due = new TreeMap<>();
 
-    PendingChangeIndex(LaneStateKeyValueStore table, LaneState lane) {
+    PendingChangeIndex(LaneStateKeyValueStore table) {
         this.table = table;
         this.lists = new ChangeIdMultimap(table);
-        this.touches = new PendingTouchIndex(table, lists, () -> lane.version() > 1);
+        this.touches = new PendingTouchIndex(table, lists);
         table.scan(QUEUE, (key, id) -> queue.put(number(key, QUEUE), new ChangeId((String) id)));
         table.scan(DUE, (key, id) -> dueAt(number(key, DUE)).add(new ChangeId((String) id)));
     }

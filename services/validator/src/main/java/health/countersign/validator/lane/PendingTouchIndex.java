@@ -10,15 +10,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
  * Finds the pending changes that modify the same version of an item. The index is in memory, and {@link
  * ChangelogGapRepairer} fills it when a lane starts.
- *
- * <p>Releases before 0.3.0 do not rebuild the index, so it is also stored while one of them could take over the lane.
- * That ends with the first amendment, which they cannot read.
  */
 final class PendingTouchIndex {
     private static final String PREFIX = "claim|";
@@ -33,17 +29,12 @@ final class PendingTouchIndex {
     }
 
     private final Map<Key, List<ChangeId>> changes = new HashMap<>();
-    private final ChangeIdMultimap stored;
-    private final BooleanSupplier amended;
 
-    PendingTouchIndex(LaneStateKeyValueStore table, ChangeIdMultimap stored, BooleanSupplier amended) {
-        this.stored = stored;
-        this.amended = amended;
-        if (amended.getAsBoolean()) {
-            List<String> obsolete = new ArrayList<>();
-            table.scan(PREFIX, (key, ids) -> obsolete.add(key));
-            obsolete.forEach(stored::remove);
-        }
+    /** Deletes the copy of the index that releases before 0.6.0 stored until the first amendment. */
+    PendingTouchIndex(LaneStateKeyValueStore table, ChangeIdMultimap stored) {
+        List<String> obsolete = new ArrayList<>();
+        table.scan(PREFIX, (key, ids) -> obsolete.add(key));
+        obsolete.forEach(stored::remove);
     }
 
     void add(PendingChange change) {
@@ -57,9 +48,6 @@ final class PendingTouchIndex {
                             .distinct()
                             .sorted()
                             .toList());
-            if (!amended.getAsBoolean()) {
-                stored.add(PREFIX + CommittedLane.onBase(card, touch), change.id());
-            }
         }
     }
 
@@ -71,9 +59,6 @@ final class PendingTouchIndex {
                         ids.stream().filter(id -> !id.equals(change.id())).toList();
                 return rest.isEmpty() ? null : rest;
             });
-            if (!amended.getAsBoolean()) {
-                stored.remove(PREFIX + CommittedLane.onBase(card, touch), change.id());
-            }
         }
     }
 

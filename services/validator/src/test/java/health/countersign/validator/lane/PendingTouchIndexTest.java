@@ -24,8 +24,8 @@ class PendingTouchIndexTest {
     private final Map<Integer, PendingChange> changes = new HashMap<>();
 
     @Test
-    void amendedLaneFindsCompetitorsWithoutWriting() {
-        PendingTouchIndex index = new PendingTouchIndex(table, stored, () -> true);
+    void findsCompetitorsWithoutWriting() {
+        PendingTouchIndex index = new PendingTouchIndex(table, stored);
         Stream.of(1, 2, 3, 2).map(this::change).forEach(index::add);
 
         index.remove(change(1));
@@ -38,14 +38,10 @@ class PendingTouchIndexTest {
     }
 
     @Test
-    void indexIsStoredForEarlierReleasesUntilTheFirstAmendment() {
-        PendingTouchIndex index = new PendingTouchIndex(table, stored, () -> false);
-        Stream.of(1, 2).map(this::change).forEach(index::add);
-        index.remove(change(1));
-        assertThat(stored.of("claim|" + card + "|" + opening.key() + "|"))
-                .containsExactly(change(2).id());
+    void deletesTheStoredIndexOfAnEarlierRelease() {
+        stored.add("claim|" + card + "|" + opening.key() + "|", change(2).id());
 
-        new PendingTouchIndex(table, stored, () -> true).add(change(2));
+        new PendingTouchIndex(table, stored).add(change(2));
 
         assertThat(table.size()).isZero();
     }

@@ -52,6 +52,8 @@ final class AddGatewayCommand extends ConsortiumWriteCommandBase {
         if (!GatewaySettingsWriter.namesGateway(changed)) {
             console.note("to list the gateway's messages on the record page, set auth.gateway.url in " + changed);
         }
+        console.note("set mllp.hl7v2.time-zone, cda.time-zone and x12.zone in " + folder.settings()
+                + " to the senders' time zone; until then, input with local times is held");
         console.line("restart the service with the updated settings in " + changed + ", then run:");
         console.line("  " + SuggestedCommandLine.of("run", "gateway", "--settings", folder.settings()));
         return ExitCode.OK;

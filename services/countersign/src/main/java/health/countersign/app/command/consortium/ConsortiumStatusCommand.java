@@ -67,13 +67,7 @@ final class ConsortiumStatusCommand extends ServiceCommand {
                     + " unavailable, or its ACLs are outdated and the Kafka operator must run 'topics create"
                     + " --rights' again");
         } else if (pending.isEmpty()) {
-            console.line(
-                    history.latest().amendment().isEmpty()
-                            ? "\nThe consortium has not been amended yet. By signing the first"
-                                    + " amendment, the members confirm that they have all upgraded their"
-                                    + " software. To draft it, run: "
-                                    + caller.appendTo(SuggestedCommandLine.of("consortium", "amend"))
-                            : "\nNo pending amendments");
+            console.line("\nNo pending amendments");
         }
         return ExitCode.OK;
     }
@@ -82,10 +76,8 @@ final class ConsortiumStatusCommand extends ServiceCommand {
         if (epoch.allows(ProtocolFeature.RESTRICTIONS)) {
             console.line(AmendmentFormatter.withheldEntries(!epoch.announcesWithheldEntries()));
         }
-        List<String> disabled = ProtocolFeature.supportedNames().stream()
-                .filter(feature -> !epoch.features().contains(feature))
-                .toList();
-        if (epoch.amendment().isPresent() && !disabled.isEmpty()) {
+        List<String> disabled = epoch.missingFeatures();
+        if (!disabled.isEmpty()) {
             console.line("\nProtocol features that are not enabled: %s. When all members have upgraded, run: %s"
                     .formatted(
                             String.join(", ", disabled),

@@ -42,9 +42,8 @@ import picocli.CommandLine.Option;
         description = {
             "Drafts an amendment to the members, keys or terms, and shows its effect.",
             "Nothing changes until enough members have signed with 'consortium agree'. Without options,"
-                    + " the amendment enables the protocol features of this release and changes no members, keys"
-                    + " or terms; signing it confirms that the member has upgraded its software. Except for the"
-                    + " first amendment, an amendment with other changes enables no protocol features."
+                    + " the amendment enables the protocol features of this release that the consortium lacks, and"
+                    + " changes nothing else. A new consortium has all of them."
         },
         footer = {
             "  countersign consortium amend --dir data",

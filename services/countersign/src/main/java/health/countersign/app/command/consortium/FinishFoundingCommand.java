@@ -27,10 +27,13 @@ import picocli.CommandLine.Parameters;
         description = {
             "Creates a consortium from a founding file that all founders have signed.",
             "Writes consortium.json and genesis.json to DIR, which requires no key. If DIR contains your"
-                    + " keys, the command also writes the settings of your programs, overwriting any existing"
-                    + " settings. If you run a ledger node, the command completes its configuration in DIR/ledger-node."
+                    + " keys, the command also writes the settings of your programs, but preserves edited"
+                    + " files. If you run a ledger node, the command completes its configuration in DIR/ledger-node."
         },
-        footer = "  countersign consortium finish data founding.json --kafka k1:9092,k2:9092",
+        footer = {
+            "  countersign consortium finish data founding.json --kafka k1:9092,k2:9092 \\",
+            "      --kafka-certificates certificates"
+        },
         exitCodeList = {"0:Success.", "2:Invalid usage, or some founders have not signed.", "3:Cannot write files."})
 final class FinishFoundingCommand extends ConsortiumWriteCommandBase {
     @Parameters(
@@ -53,6 +56,7 @@ final class FinishFoundingCommand extends ConsortiumWriteCommandBase {
 
     @Override
     int execute(Console console) throws IOException {
+        settings.validate();
         ProgramPorts ports = settings.ports();
         FounderDirectory founderDirectory = new FounderDirectory(directory, Ed25519.preferred());
         FoundingDraftFile signed = founderDirectory.finish(copies);

@@ -1,17 +1,20 @@
 package health.countersign.app.command.consortium;
 
+import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
+import health.countersign.app.consortium.GeneratedSettingsFile;
 import health.countersign.app.consortium.InfrastructureEndpoints;
 import health.countersign.app.consortium.OrganizationSettingsWriter;
 import health.countersign.app.consortium.PostgresProvisioning;
 import health.countersign.app.consortium.ProgramKind;
 import health.countersign.app.consortium.ProgramPorts;
-import health.countersign.domain.Consortium;
+import health.countersign.platform.log.KafkaTransport;
 import health.countersign.validator.stream.BatchPacingSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -32,8 +35,8 @@ final class GeneratedSettingsOptions {
             names = "--postgres",
             paramLabel = "URL",
             description = "Store each organization's copy of the records in its own database on this PostgreSQL"
-                    + " server (jdbc:postgresql://HOST:PORT). Run DIR/postgres.sql to create the roles and"
-                    + " databases. Default: store the records in files.")
+                    + " server (jdbc:postgresql://HOST:PORT?sslmode=verify-full). Run DIR/postgres.sql to create the"
+                    + " roles and databases. Default: store the records in files.")
     private String postgres;
 
     @Option(
@@ -41,11 +44,29 @@ final class GeneratedSettingsOptions {
             paramLabel = "DIR",
             description = "Connect to Kafka with TLS. DIR contains ca.pem, and one file with the private key and the"
                     + " certificate of each program: ID.member.pem, ID.validator.pem and ID.notification.pem, where"
-                    + " ID is the organization. Default: no TLS.")
+                    + " ID is the organization. Required for brokers on other machines.")
     private Path kafkaCertificates;
+
+    @Option(
+            names = "--kafka-plaintext",
+            description = "Connect to brokers on other machines without TLS. Anyone on the network can then see who"
+                    + " changes which record, and can disrupt the consortium.")
+    private boolean kafkaPlaintext;
 
     @Mixin
     private InfrastructureOptions backbone;
+
+    /** Fails the command if the programs would reject their settings. Call this before writing any file. */
+    void validate() {
+        if (kafkaPlaintext && kafkaCertificates != null) {
+            throw CommandFailure.usage("specify either --kafka-certificates or --kafka-plaintext, not both");
+        }
+        List<String> brokers = endpoints().brokers();
+        if (!kafkaPlaintext && kafkaCertificates == null && !KafkaTransport.areOnLoopback(brokers)) {
+            throw CommandFailure.usage("Kafka brokers on other machines need TLS: add --kafka-certificates DIR."
+                    + " On a network that you trust, add --kafka-plaintext instead");
+        }
+    }
 
     ProgramPorts ports() {
         return ProgramPorts.from(port);
@@ -62,11 +83,14 @@ final class GeneratedSettingsOptions {
     /** Writes the settings files and prints the command that runs each program. */
     void write(Console console, Path directory, ConsortiumSettingsWriter folder, ProgramPorts ports)
             throws IOException {
-        InfrastructureEndpoints endpoints = endpoints(folder.consortium());
-        if (postgres == null) {
-            folder.writeDistributed(endpoints, ports);
-        } else {
-            folder.writeDistributed(endpoints.onPostgres(postgres), ports);
+        boolean hasChain = folder.consortium().chain().isPresent();
+        List<GeneratedSettingsFile> edited = folder.writeDistributed(
+                hasChain ? endpoints().withMinBatchInterval(BatchPacingSettings.REAL_LEDGER) : endpoints(), ports);
+        for (GeneratedSettingsFile each : edited) {
+            console.note("not replaced: %s may contain your edits. To apply this command's options, merge %s into it"
+                    .formatted(each.file(), each.replacement()));
+        }
+        if (postgres != null) {
             PostgresProvisioning.writeScript(folder, directory.resolve("postgres.sql"));
         }
         for (OrganizationSettingsWriter organization : folder.organizations()) {
@@ -79,11 +103,15 @@ final class GeneratedSettingsOptions {
         console.line("");
     }
 
-    private InfrastructureEndpoints endpoints(Consortium consortium) {
-        InfrastructureEndpoints endpoints = consortium.chain().isPresent()
-                ? backbone.endpoints().withMinBatchInterval(BatchPacingSettings.REAL_LEDGER)
-                : backbone.endpoints();
-        return kafkaCertificates == null ? endpoints : endpoints.withKafkaCertificates(kafkaCertificates);
+    private InfrastructureEndpoints endpoints() {
+        InfrastructureEndpoints endpoints = backbone.endpoints();
+        if (kafkaCertificates != null) {
+            endpoints = endpoints.withKafkaCertificates(kafkaCertificates);
+        }
+        if (kafkaPlaintext) {
+            endpoints = endpoints.withKafkaPlaintext();
+        }
+        return postgres == null ? endpoints : endpoints.onPostgres(postgres);
     }
 
     String nextStep(Path directory) {

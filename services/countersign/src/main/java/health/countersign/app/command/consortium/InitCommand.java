@@ -21,12 +21,12 @@ import picocli.CommandLine.Parameters;
             "Writes the signed consortium document, the first transaction of each lane, and a folder for"
                     + " each organization with its keys and program settings."
                     + " If each organization must keep its keys private, start with 'consortium prepare' instead.",
-            "If the consortium already exists, its document and keys are preserved, and only the"
+            "If the consortium already exists, its document and keys are preserved, and only unedited"
                     + " settings are rewritten."
         },
         footer = {
             "  countersign consortium init data",
-            "  countersign consortium init data --kafka k1:9092,k2:9092",
+            "  countersign consortium init data --kafka k1:9092,k2:9092 --kafka-plaintext",
             "  countersign consortium init data \\",
             "      --services 'https://records.{organization}.example'"
         },
@@ -62,6 +62,7 @@ final class InitCommand extends ConsortiumWriteCommandBase {
 
     @Override
     int execute(Console console) throws IOException {
+        settings.validate();
         FoundingTerms founders = lanes.terms(agreement, FoundingTerms::localExample);
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
         ProgramPorts localPorts = settings.ports(ConsortiumSettingsWriter.size(files, founders));

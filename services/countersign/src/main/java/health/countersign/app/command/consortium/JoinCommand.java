@@ -36,12 +36,12 @@ import picocli.CommandLine.Parameters;
         description = {
             "Shows and signs the amendment that makes your organization a member.",
             "After signing, the command writes consortium.json and the settings of your programs to DIR,"
-                    + " overwriting any existing settings. Send DIR/amendment.json back to the member that drafted"
+                    + " but preserves edited settings. Send DIR/amendment.json back to the member that drafted"
                     + " the amendment."
         },
         footer = {
             "  countersign consortium join data amendment.json --kafka k1:9092,k2:9092 \\",
-            "      --fingerprint 5f70bf18a086…"
+            "      --kafka-certificates certificates --fingerprint 5f70bf18a086…"
         },
         exitCodeList = {
             "0:Signed.",
@@ -73,6 +73,7 @@ final class JoinCommand extends ConsortiumWriteCommandBase {
 
     @Override
     int execute(Console console) throws IOException {
+        settings.validate();
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
         MemberFile self = new FounderDirectory(directory, Ed25519.preferred()).ownMember();
         AmendmentFile file = AmendmentFile.read(List.of(amendment), Ed25519.preferred());

@@ -85,7 +85,7 @@ final class OwnProgramsFeatureSupportCheck {
 
     /**
      * Fetches the protocol features that a running program supports. Returns an empty Optional if the program does not
-     * respond, and an empty list if it has no version endpoint.
+     * respond, and an empty list if its response lists no features.
      */
     private static Optional<List<?>> fetchFeatures(URI management) {
         if (!Set.of("http", "https").contains(String.valueOf(management.getScheme())) || management.getHost() == null) {

@@ -1,6 +1,5 @@
 package health.countersign.app.command.consortium;
 
-import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.LedgerOptions;
 import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.CommandFailure;
@@ -12,7 +11,6 @@ import health.countersign.app.rebuild.LedgerCopyReader;
 import health.countersign.app.rebuild.LedgerRebuilder;
 import health.countersign.app.rebuild.LedgerRebuilder.LaneResult;
 import health.countersign.app.rebuild.LedgerRebuilder.Result;
-import health.countersign.client.Response;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.LedgerException;
@@ -91,13 +89,9 @@ final class RebuildLedgerCommand extends ServiceCommand {
     }
 
     private byte[] fetchPage(int lane, long from) {
-        Response response =
-                caller.send(api -> api.get("/v1/consortium/transactions?lane=%d&from=%d".formatted(lane, from)));
-        if (response.status() == 404) {
-            throw CommandFailure.no(
-                    "the service at %s stores no copy of the ledger; upgrade it first".formatted(caller.service()));
-        }
-        return CallerOptions.requireSuccess(response).body().getBytes();
+        return caller.call(api -> api.get("/v1/consortium/transactions?lane=%d&from=%d".formatted(lane, from)))
+                .body()
+                .getBytes();
     }
 
     private void commit(TransactionCommitter committer, List<Transaction> block) {

@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -39,7 +38,6 @@ public final class ConsortiumApiClient {
     static final String STATUS = "/v1/consortium/status";
 
     private static final JsonLimits LIMITS = JsonLimits.ofBytes(64_000_000);
-    private static final Set<Integer> NO_SUCH_ROUTE = Set.of(401, 404);
 
     private final CallerOptions caller;
     private final Ed25519 ed25519 = Ed25519.preferred();
@@ -109,10 +107,6 @@ public final class ConsortiumApiClient {
         Response response = CallerOptions.send(
                 service,
                 vertx -> CallerOptions.client(vertx, service, () -> "none").get(AMENDMENTS));
-        if (NO_SUCH_ROUTE.contains(response.status())) {
-            throw CommandFailure.no(
-                    "the service at %s does not support amendments; upgrade it first".formatted(service));
-        }
         return CallerOptions.requireSuccess(response);
     }
 
@@ -120,17 +114,14 @@ public final class ConsortiumApiClient {
         return caller.call(api -> api.get(STATUS));
     }
 
-    /** Requests the status with the service's outages. An earlier release ignores the parameter. */
+    /** Requests the status with the service's outages. */
     public Response statusWithOutages() {
         return caller.call(api -> api.get(STATUS + "?outages=true"));
     }
 
-    /** Requests the status with its security checks. Returns an empty object if the service predates the route. */
+    /** Requests the status with its security checks. */
     public JsonObject statusWithSecurity() {
-        Response response = caller.send(api -> api.get(STATUS + "?security=true"));
-        return response.status() == 404
-                ? new JsonObject()
-                : CallerOptions.requireSuccess(response).json();
+        return caller.call(api -> api.get(STATUS + "?security=true")).json();
     }
 
     /**

@@ -115,7 +115,7 @@ public record ConsortiumStatusFormatter(JsonObject status) {
         return lines.isEmpty() ? List.of("  none") : lines;
     }
 
-    /** Returns a line for each unavailable dependency of the service. An earlier release reports none. */
+    /** Returns a line for each unavailable dependency of the service. */
     public List<String> outages() {
         return status.getJsonArray("outages", new JsonArray()).stream()
                 .map(outage -> "  " + outage)

@@ -13,16 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Translates the confidentiality fields of an HL7 v2 message into security labels. A message can add or raise a label,
  * but never lowers or removes one, because many senders fill these fields with a default value.
  */
 public final class ConfidentialityMapper {
-    /** The mapped resource types outside the medical section. Entries of other sections cannot be restricted. */
-    private static final Set<String> NON_MEDICAL_TYPES = Set.of("RelatedPerson", "ChargeItem");
-
     private ConfidentialityMapper() {}
 
     /** Labels documents according to their confidentiality status (TXA-18, HL7 table 0272) and their orders. */
@@ -69,11 +65,20 @@ public final class ConfidentialityMapper {
         return label.isEmpty() || other.equals(VERY_RESTRICTED) ? other : label;
     }
 
-    /** Labels the medical entries that the message writes. An empty label has no effect. */
+    /** Labels a charge according to the confidentiality codes (ORC-28) of the orders in its segments. */
+    static void labelCharge(MappingContext context, SegmentGroup transaction, ResourceUpdate charge) {
+        labelAll(List.of(charge), read(context, transaction.all("ORC"), 28));
+    }
+
+    /**
+     * Labels the entries that the message writes, except relatives, because the identity section has no labels. An
+     * empty label has no effect.
+     */
     static void labelAll(List<ResourceUpdate> entries, String label) {
         entries.stream()
-                .filter(entry ->
-                        !label.isEmpty() && !entry.isReferenceOnly() && !NON_MEDICAL_TYPES.contains(entry.type()))
+                .filter(entry -> !label.isEmpty()
+                        && !entry.isReferenceOnly()
+                        && !entry.type().equals("RelatedPerson"))
                 .forEach(entry -> entry.label(label));
     }
 
@@ -85,7 +90,7 @@ public final class ConfidentialityMapper {
     }
 
     /**
-     * Labels the medical entries of a message if the patient (PD1-12, ARV), the visit (PV2-22, ARV) or the message
+     * Labels the entries of a message if the patient (PD1-12, ARV), the visit (PV2-22, ARV) or the message
      * itself (MSH-26) is protected.
      */
     static void protectPatient(MappingContext context, SegmentGroup group, List<ResourceUpdate> entries) {
@@ -108,9 +113,8 @@ public final class ConfidentialityMapper {
                     .warn(
                             Hl7Error.Code.INTERNAL,
                             location,
-                            "All clinical data in this message is labeled restricted, and is withheld from the other"
-                                    + " organizations. Demographics and relatives stay shared, and so do charges"
-                                    + " that do not concern restricted entries.");
+                            "All clinical data and charges in this message are labeled restricted. Demographics and"
+                                    + " relatives stay shared.");
         }
     }
 

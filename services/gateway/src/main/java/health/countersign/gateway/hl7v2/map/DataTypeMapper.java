@@ -31,6 +31,10 @@ final class DataTypeMapper {
         this.identifiers = new IdentifierMapper(defaults, header);
     }
 
+    TimestampMapper times() {
+        return times;
+    }
+
     IdentifierMapper identifiers() {
         return identifiers;
     }
@@ -66,7 +70,8 @@ final class DataTypeMapper {
         return FhirJsonBuilder.node(
                 switch (type) {
                     case "text" -> value.text();
-                    case "date" -> dateTime(value).map(time -> time.split("T", 2)[0]);
+                    case "date" ->
+                        warnIfInvalid(value, TimestampMapper.date(value.part(1).text(1)));
                     case "dateTime" -> dateTime(value);
                     case "instant" -> instant(value);
                     case "boolean" ->
@@ -137,7 +142,10 @@ final class DataTypeMapper {
     }
 
     Optional<String> dateTime(Value value) {
-        Optional<String> time = times.dateTime(value.part(1).text(1));
+        return warnIfInvalid(value, times.dateTime(value.part(1).text(1)));
+    }
+
+    private Optional<String> warnIfInvalid(Value value, Optional<String> time) {
         if (time.isEmpty() && !value.part(1).isEmpty()) {
             warnOmitted(Hl7Error.Code.DATA_TYPE, value.location(), "The value is not a valid date and was omitted.");
         }

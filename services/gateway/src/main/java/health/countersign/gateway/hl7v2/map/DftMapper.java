@@ -9,6 +9,7 @@ import health.countersign.gateway.hl7v2.wire.Value;
 import health.countersign.gateway.write.FhirJsonBuilder;
 import health.countersign.gateway.write.ResourceUpdate;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,9 +22,15 @@ final class DftMapper {
 
     static List<ResourceUpdate> of(MappingContext context, SegmentGroup group, Optional<ObjectNode> visit) {
         group.required("FT1");
-        return group.all("FT1").stream()
-                .map(ft1 -> charge(context, ft1).set("context", visit))
-                .toList();
+        List<ResourceUpdate> charges = new ArrayList<>();
+        for (SegmentGroup transaction : group.split("FT1")) {
+            ResourceUpdate charge = charge(context, transaction.head()).set("context", visit);
+            ConfidentialityMapper.labelCharge(
+                    context, transaction.with(group.before("FT1").segments()), charge);
+            ConfidentialityMapper.labelDiagnoses(context, group, charge);
+            charges.add(charge);
+        }
+        return charges;
     }
 
     private static ResourceUpdate charge(MappingContext context, Segment ft1) {
@@ -48,6 +55,10 @@ final class DftMapper {
         ResourceUpdate item =
                 context.fill(new ResourceUpdate("ChargeItem", context.uniqueKey(key)), SegmentGroup.of(ft1));
         MappingContext.require(item, "code", ft1.location(7), "The charge has no code.");
+        if (kind.matches("C[DR]")
+                || quantity.filter(number -> number.signum() < 0).isPresent()) {
+            LabelSourceMapper.linkToCharges(SegmentGroup.of(ft1), item);
+        }
         return item.edit(charge -> FhirJsonBuilder.replace(charge, "code.coding", known -> false, procedure))
                 .addIdentifiers(List.of(FhirJsonBuilder.object("value", ft1.text(2))))
                 .setIfAbsent("status", "billable")

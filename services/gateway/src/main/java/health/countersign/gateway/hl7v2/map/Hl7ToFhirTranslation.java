@@ -24,12 +24,14 @@ import java.util.stream.Stream;
  * @param statusWarnings the warnings for the message's status, which name the clinical facts that were lost
  * @param newRegistration whether the event reason (EVN-4) declares that a patient whose data was erased is registering
  *     again
+ * @param lacksZone whether the message has a local time whose zone is unknown. The updates must not be written then.
  */
 public record Hl7ToFhirTranslation(
         List<PatientResourceUpdates> subjects,
         List<Hl7Error> warnings,
         List<MessageWarning> statusWarnings,
-        boolean newRegistration) {
+        boolean newRegistration,
+        boolean lacksZone) {
     private static final Map<String, List<String>> EVENTS = Map.ofEntries(
             events(
                     "ADT",
@@ -73,6 +75,7 @@ public record Hl7ToFhirTranslation(
      */
     public static Hl7ToFhirTranslation of(Hl7Message message, SenderDefaults defaults) {
         requireHeader(message);
+        requireProduction(message, defaults);
         requireSupportedType(message, defaults);
         MappingContext context =
                 new MappingContext(message, new DataTypeMapper(defaults, message.header()), new HashMap<>());
@@ -98,7 +101,8 @@ public record Hl7ToFhirTranslation(
                 subjects,
                 warnings.stream().map(MappingWarning::error).distinct().toList(),
                 WarningClassifier.classify(message, warnings),
-                newRegistration);
+                newRegistration,
+                context.types().times().lacksZone());
     }
 
     /** Translates an event that merges or renumbers patients, accounts or visits. Returns empty for other events. */
@@ -154,7 +158,7 @@ public record Hl7ToFhirTranslation(
                     case "RDE", "OMP" -> MedicationRequestMapper.of(context, group, encounter);
                     case "VXU" -> ImmunizationMapper.of(context, group, encounter);
                     case "PPR" -> ProblemMapper.of(context, group, encounter);
-                    case "SIU" -> List.of(SiuMapper.of(context, group));
+                    case "SIU" -> appointment(context, group);
                     case "MDM" -> MdmMapper.of(context, group, encounter);
                     default -> DftMapper.of(context, group, encounter);
                 });
@@ -172,6 +176,12 @@ public record Hl7ToFhirTranslation(
                     default -> PatientResourceUpdates.Role.MENTIONS;
                 };
         return new PatientResourceUpdates(PidMapper.of(context, group), role, entries);
+    }
+
+    private static List<ResourceUpdate> appointment(MappingContext context, SegmentGroup group) {
+        List<ResourceUpdate> entries = List.of(SiuMapper.of(context, group));
+        LabelSourceMapper.linkToOrder(group, LabelSourceMapper.SERVICES, entries);
+        return entries;
     }
 
     private static void requireHeader(Hl7Message message) {
@@ -194,6 +204,22 @@ public record Hl7ToFhirTranslation(
                     Hl7Error.Code.INTERNAL,
                     "DSC^1^1",
                     "Fragmented messages (DSC) are not supported. Send the message in one piece.");
+        }
+    }
+
+    /**
+     * Checks the processing ID (MSH-11.1, HL7 table 0103). Many production systems leave it empty. The processing mode
+     * (MSH-11.2) is irrelevant, and its value T means current processing.
+     */
+    private static void requireProduction(Hl7Message message, SenderDefaults defaults) {
+        if (!defaults.takesTests()
+                && !message.header().values(11).stream()
+                        .allMatch(id -> id.text(1).matches("[Pp]?"))) {
+            throw new InvalidMessageException(
+                    Hl7Error.Code.PROCESSING_ID,
+                    "MSH^1^11",
+                    "The processing ID (MSH-11) is not P (production). To store test messages permanently, enable the"
+                            + " endpoint's setting 'take-tests'.");
         }
     }
 

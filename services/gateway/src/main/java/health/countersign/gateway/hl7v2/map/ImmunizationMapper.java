@@ -46,6 +46,7 @@ final class ImmunizationMapper {
                         .set(STATUS, deleted ? DELETED : ""));
             }
             ConfidentialityMapper.labelAll(own, labels.get(order));
+            LabelSourceMapper.linkToOrder(order, LabelSourceMapper.REQUESTS, own);
             entries.addAll(own);
         }
         return entries;

@@ -10,7 +10,6 @@ import health.countersign.gateway.hl7v2.wire.Value;
 import health.countersign.gateway.write.FhirJsonBuilder;
 import health.countersign.gateway.write.ResourceUpdate;
 import health.countersign.gateway.write.SenderListing;
-import health.countersign.gateway.write.TimestampMapper;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -81,9 +80,7 @@ record MappingContext(Hl7Message message, DataTypeMapper types, Map<String, Inte
         return new SenderListing(
                 defaults.organization(),
                 sender(),
-                new TimestampMapper("", defaults.zone())
-                        .dateTime(message.header().text(7))
-                        .filter(time -> time.contains("T")));
+                types.times().dateTime(message.header().text(7)).filter(time -> time.contains("T")));
     }
 
     /**

@@ -65,6 +65,7 @@ final class MdmMapper {
         List<ResourceUpdate> documents =
                 Stream.concat(parent.stream(), Stream.of(document)).toList();
         ConfidentialityMapper.labelDocuments(context, group, documents);
+        LabelSourceMapper.linkToOrder(group, LabelSourceMapper.SERVICES, List.of(document));
         return documents;
     }
 

@@ -60,6 +60,8 @@ final class MedicationRequestMapper {
             List<ResourceUpdate> observations = results.standaloneObservations(order, request.key());
             ConfidentialityMapper.labelAll(observations, labels.get(order));
             ConfidentialityMapper.labelAll(List.of(request), labels.get(order));
+            LabelSourceMapper.linkToOrder(order, LabelSourceMapper.REQUESTS, observations);
+            LabelSourceMapper.linkToOrder(order, LabelSourceMapper.REQUESTS, List.of(request));
             entries.addAll(observations);
             entries.add(request.set(
                     "supportingInformation",

@@ -95,6 +95,7 @@ final class OruMapper {
             labelsByKey.merge(key(order), label, ConfidentialityMapper::stricter);
             List<ResourceUpdate> report = hasCodeOrResults(order) ? report(order) : List.of();
             ConfidentialityMapper.labelAll(report, label);
+            LabelSourceMapper.linkToOrder(order, LabelSourceMapper.SERVICES, report);
             entries.addAll(report);
         }
         return entries;

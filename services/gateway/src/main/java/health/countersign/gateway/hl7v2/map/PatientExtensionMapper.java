@@ -26,8 +26,9 @@ final class PatientExtensionMapper {
         usCore(patient, "race", pid, 10, 5);
         usCore(patient, "ethnicity", pid, 22, 1);
         // Many senders pad a date of birth with zeros, so midnight is not taken as a time of birth.
-        Optional<String> time = context.types()
-                .dateTime(pid.first(7))
+        Optional<String> time = Optional.of(pid.first(7))
+                .filter(born -> !born.peek().part(1).text(1).matches("\\d{8}[0.]+"))
+                .flatMap(context.types()::dateTime)
                 .filter(born -> born.contains("T") && !born.contains("T00:00:00"));
         patient.edit(resource -> {
             String date = resource.path("birthDate").asText();

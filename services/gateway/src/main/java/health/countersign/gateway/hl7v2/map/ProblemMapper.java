@@ -30,6 +30,7 @@ final class ProblemMapper {
             Segment prb = problem.head();
             String key = key(context, problem);
             List<ResourceUpdate> own = new ArrayList<>(results.standaloneObservations(problem, key));
+            LabelSourceMapper.linkToProblem(problem, own);
             switch (action(context, prb)) {
                 case "AD", "UP", "CO" -> own.add(withStatus(context, prb, condition(context, problem, key, visit)));
                 case "DE" ->

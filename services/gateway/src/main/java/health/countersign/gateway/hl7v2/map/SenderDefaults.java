@@ -8,15 +8,20 @@ import java.util.Optional;
 /**
  * The defaults of an HL7 v2 endpoint, for information that incoming messages omit.
  *
- * @param zone the time zone to assume for a timestamp if neither that timestamp nor the message time (MSH-7) has a UTC
- *     offset
+ * @param zone the sender's time zone, for a timestamp if neither it nor the message time (MSH-7) has a UTC offset
  * @param systems maps the name of an assigning authority or local coding system to its FHIR system URI
  * @param organization the organization that runs this gateway
  * @param bills whether the organization is a billing office, which writes charges instead of patients and clinical data
  * @param replaces whether a repeated report, allergy list or diagnosis list is complete
+ * @param takesTests whether messages that are not marked as production (MSH-11) are accepted
  */
 public record SenderDefaults(
-        ZoneId zone, Map<String, URI> systems, String organization, boolean bills, boolean replaces) {
+        Optional<ZoneId> zone,
+        Map<String, URI> systems,
+        String organization,
+        boolean bills,
+        boolean replaces,
+        boolean takesTests) {
     public SenderDefaults {
         systems = Map.copyOf(systems);
     }

@@ -74,6 +74,8 @@ final class ServiceRequestMapper {
             List<ResourceUpdate> observations = results.standaloneObservations(own, request.key());
             ConfidentialityMapper.labelAll(observations, labels.get(own));
             ConfidentialityMapper.labelAll(List.of(request), labels.get(own));
+            LabelSourceMapper.linkToOrder(order, LabelSourceMapper.SERVICES, observations);
+            LabelSourceMapper.linkToOrder(order, LabelSourceMapper.SERVICES, List.of(request));
             entries.addAll(observations);
             if (context.message().code().equals("ORM")) {
                 List<ResourceUpdate> prescription = MedicationRequestMapper.possiblyMeantBy(context, order).stream()

@@ -29,13 +29,18 @@ public record Acknowledgment(Hl7Message message, Optional<Hl7Error> error, List<
         warnings = List.copyOf(warnings);
     }
 
-    /** Wraps several acknowledgments in one batch. */
-    public static Buffer batch(List<Buffer> acks, Instant time) {
+    /**
+     * Wraps several acknowledgments in one batch.
+     *
+     * @param warning a warning about the received batch, for the batch comment (BTS-2)
+     */
+    public static Buffer batch(List<Buffer> acks, Instant time, Optional<Hl7Error> warning) {
         Buffer batch = Buffer.buffer(
                 new SegmentBuilder("BHS").set(7, SegmentBuilder.time(time)).toString());
         acks.forEach(batch::appendBuffer);
-        return batch.appendString(
-                new SegmentBuilder("BTS").set(1, String.valueOf(acks.size())).toString());
+        SegmentBuilder trailer = new SegmentBuilder("BTS").set(1, String.valueOf(acks.size()));
+        warning.ifPresent(finding -> trailer.set(2, finding.describe()));
+        return batch.appendString(trailer.toString());
     }
 
     /**
@@ -70,6 +75,7 @@ public record Acknowledgment(Hl7Message message, Optional<Hl7Error> error, List<
     }
 
     private SegmentBuilder header(String controlId, Instant time) {
+        String processingId = message.header().peekCode(11);
         SegmentBuilder header = new SegmentBuilder("MSH")
                 .set(3, echo(5))
                 .set(4, echo(6))
@@ -78,11 +84,7 @@ public record Acknowledgment(Hl7Message message, Optional<Hl7Error> error, List<
                 .set(7, SegmentBuilder.time(time))
                 .set(9, "ACK", message.event().matches("\\w{3}") ? message.event() : "", isBeforeV25() ? "" : "ACK")
                 .set(10, controlId)
-                .set(
-                        11,
-                        message.header().text(11).matches("[PTD]")
-                                ? message.header().text(11)
-                                : "P")
+                .set(11, processingId.matches("[DNPTV]") ? processingId : "P")
                 .set(12, version());
         boolean named =
                 message.unreadable().isEmpty() && !message.header().text(18).isEmpty();

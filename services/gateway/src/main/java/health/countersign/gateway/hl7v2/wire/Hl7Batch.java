@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -13,8 +14,9 @@ import java.util.regex.Pattern;
  *
  * @param wrapped whether the acknowledgments are sent as an HL7 batch. This is true if the messages arrived as a batch,
  *     or if there are several.
+ * @param incomplete the warning for a batch whose trailers are missing or do not match its content
  */
-public record Hl7Batch(List<Buffer> messages, boolean wrapped) {
+public record Hl7Batch(List<Buffer> messages, boolean wrapped, Optional<Hl7Error> incomplete) {
     private static final String BYTE_ORDER_MARK = "\u00EF\u00BB\u00BF";
     private static final String HEADERS = "(?:MSH|[FB]HS)";
 
@@ -22,14 +24,12 @@ public record Hl7Batch(List<Buffer> messages, boolean wrapped) {
         messages = List.copyOf(messages);
     }
 
-    /**
-     * Splits a frame or file into messages. The counts in BTS and FTS are not checked, because senders get them wrong.
-     */
+    /** Splits a frame or file into messages. A wrong trailer rejects no message, because some senders miscount. */
     public static Hl7Batch of(Buffer received) {
         Buffer sent = fromUtf16(received);
         String text = trim(sent.toString(ISO_8859_1));
         if (text.length() < 5 || !text.substring(0, 3).matches(HEADERS)) {
-            return new Hl7Batch(List.of(sent), false);
+            return new Hl7Batch(List.of(sent), false, Optional.empty());
         }
         String field = Pattern.quote(text.substring(3, 4));
         Pattern start = Pattern.compile("(?<=[\\r\\n])(?=[ \\t\\x0B\\x1C]{0,16}(?:" + BYTE_ORDER_MARK + ")?(?:"
@@ -41,7 +41,8 @@ public record Hl7Batch(List<Buffer> messages, boolean wrapped) {
                 .toList();
         return new Hl7Batch(
                 pieces.size() == 1 && messages.size() == 1 ? List.of(sent) : messages,
-                !text.startsWith("MSH") || messages.size() > 1);
+                !text.startsWith("MSH") || messages.size() > 1,
+                BatchTrailerValidator.check(pieces, text.charAt(3)));
     }
 
     /** Converts a file that Windows saved as UTF-16 to UTF-8. Other content is returned unchanged. */

@@ -14,6 +14,7 @@ public record Hl7Error(Code code, String location, String text) {
         TABLE_VALUE(103, "Table value not found"),
         MESSAGE_TYPE(200, "Unsupported message type"),
         EVENT(201, "Unsupported event code"),
+        PROCESSING_ID(202, "Unsupported processing id"),
         VERSION(203, "Unsupported version id"),
         INTERNAL(207, "Application internal error"),
         /** A failure that is unrelated to the message, so the same message can succeed later. */

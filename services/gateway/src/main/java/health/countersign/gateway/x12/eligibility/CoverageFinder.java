@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Finds the Coverage that an inquiry asks about. A family shares a member id, so the patient's name and birth date must
  * fit too. Call it on the event loop.
  */
-record CoverageFinder(FhirServer fhir, X12Settings settings, LocalDate today) {
+record CoverageFinder(FhirServer fhir, X12Settings settings, Optional<LocalDate> today) {
     private record Candidate(JsonNode patient, JsonNode coverage, IdentityDecision identity) {}
 
     Future<EligibilityResult> find(EligibilityInquiry inquiry) {

@@ -11,6 +11,7 @@ import health.countersign.gateway.x12.syntax.X12Exception;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The question of a 270 about one patient.
@@ -59,9 +60,18 @@ record EligibilityInquiry(Transaction transaction, List<Loop> levels) {
         return new X12Patient(patientLevel().first("NM1"), patientLevel().first("DMG"));
     }
 
-    /** Returns the days in question. Throws an {@link X12Exception} if they are invalid. */
-    DateRange days(LocalDate today) {
+    /**
+     * Returns the days in question. Throws an {@link X12Exception} if they are invalid.
+     *
+     * @param today the local date, if the time zone is known. Otherwise the sender's own date (BHT04) is used.
+     */
+    DateRange days(Optional<LocalDate> today) {
         Segment dates = patientLevel().first("DTP", "291");
-        return dates.exists() ? ElementParser.days(dates) : new DateRange(today, today);
+        if (dates.exists()) {
+            return ElementParser.days(dates);
+        }
+        LocalDate day = today.orElseGet(
+                () -> ElementParser.day(transaction.body().first("BHT").get(4), "BHT04"));
+        return new DateRange(day, day);
     }
 }

@@ -41,8 +41,9 @@ public record EligibilityResponder(Vertx vertx, X12Settings settings, FhirServer
     }
 
     Future<Report> answer(Buffer sent) {
-        LocalDateTime now = LocalDateTime.ofInstant(clock.instant(), settings.timeZone());
-        CoverageFinder finder = new CoverageFinder(fhir, settings, now.toLocalDate());
+        LocalDateTime now = LocalDateTime.ofInstant(clock.instant(), settings.outputZone());
+        CoverageFinder finder =
+                new CoverageFinder(fhir, settings, settings.zone().map(known -> now.toLocalDate()));
         return vertx.executeBlocking(() -> read(sent), false)
                 .compose(file -> SequentialFutures.map(
                                 file.items(),

@@ -7,7 +7,6 @@ import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.journal.Journal;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.MessageState;
-import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.UndeliveredReason;
 import health.countersign.gateway.x12.X12Settings;
 import health.countersign.gateway.x12.syntax.Loop;
@@ -31,21 +30,7 @@ record CheckDelivery(Vertx vertx, X12Settings settings, Journal journal, CheckCl
     Future<DeliveryResult> deliver(JournalEntry message, Buffer content, FhirServer fhir) {
         return vertx.executeBlocking(
                         () -> RemittedCheck.in(PayerFile.parse(content)).get(0), false)
-                .compose(check -> checks.isEnabled()
-                        .compose(enabled -> enabled
-                                ? storeUnlessRepeated(RemittedCheck.idOf(message), check, fhir)
-                                : Future.succeededFuture(withoutFeature(check))));
-    }
-
-    private static DeliveryResult withoutFeature(RemittedCheck check) {
-        String cause = "The consortium has not enabled the protocol feature 'checks', ";
-        return check.claims().isEmpty()
-                ? DeliveryResult.held(UndeliveredReason.of(
-                        CheckClient.AMENDMENT_MISSING,
-                        cause + "and no card can hold a check without claims. It is delivered after the amendment."))
-                : DeliveryResult.delivered(List.of())
-                        .withWarnings(List.of(MessageWarning.routine(
-                                "check-not-stored: " + cause + "so the provider receives only the delivered claims.")));
+                .compose(check -> storeUnlessRepeated(RemittedCheck.idOf(message), check, fhir));
     }
 
     private Future<DeliveryResult> storeUnlessRepeated(String id, RemittedCheck check, FhirServer fhir) {
@@ -114,17 +99,14 @@ record CheckDelivery(Vertx vertx, X12Settings settings, Journal journal, CheckCl
 
     /**
      * Returns whether the check of a claim is stored whole, or is about to be. If not, the claim's response must carry
-     * the check's amount and adjustments. That also applies to a claim that arrived before the amendment.
+     * the check's amount and adjustments.
      */
     Future<Boolean> isStoredWhole(RemittedClaim claim) {
         String key = RemittedCheck.key(claim.heading());
         // The note is written before the message leaves the queue, so this order cannot miss both.
         return journal.findByNames(List.of(key), 0, MAX_COPIES)
                 .compose(copies -> journal.note(STORED + key)
-                        .compose(note -> note.isEmpty()
-                                        && copies.stream()
-                                                .anyMatch(copy -> copy.state().isBlocking())
-                                ? checks.isEnabled()
-                                : Future.succeededFuture(note.isPresent())));
+                        .map(note -> note.isPresent()
+                                || copies.stream().anyMatch(copy -> copy.state().isBlocking())));
     }
 }

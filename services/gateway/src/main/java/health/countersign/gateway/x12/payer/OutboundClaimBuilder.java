@@ -86,7 +86,7 @@ record OutboundClaimBuilder(Vertx vertx, OrganizationId self, X12Settings settin
                             + " member in 'insurer', and to refer to the Patient by its id."));
         }
         return content(claim)
-                .map(content -> new Payer837Writer(claim, content, settings.timeZone()))
+                .map(content -> new Payer837Writer(claim, content, settings.outputZone()))
                 .map(writer -> new OutboundClaim(
                         claim,
                         writer.write(onFile),

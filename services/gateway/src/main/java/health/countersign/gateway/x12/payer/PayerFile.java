@@ -120,8 +120,9 @@ record PayerFile(
         return transaction.interchange().isTest() && !settings.takeTests()
                 ? Optional.of(UndeliveredReason.of(
                         "test-file",
-                        "The response was not recorded, because the file is marked as a test (ISA15 is T). Resend it"
-                                + " with P (production), or enable the gateway setting 'x12.take-tests'."))
+                        "The response was not recorded, because the file is marked as a test (ISA15 is T or"
+                                + " otherwise not P). Resend it with P (production), or enable the gateway"
+                                + " setting 'x12.take-tests'."))
                 : Optional.empty();
     }
 

@@ -65,7 +65,7 @@ public final class PayerResponseHandler implements MessageFormatHandler {
         this.submitter = new JournalSubmitter(vertx, journal, clock);
         CheckClient checks = new CheckClient(service);
         this.checkDelivery = new CheckDelivery(vertx, settings, journal, checks);
-        this.recorder = new ResponseRecorder(self, journal, checks, service);
+        this.recorder = new ResponseRecorder(self, journal, service);
     }
 
     /** The result of submitting a file. */
@@ -115,7 +115,7 @@ public final class PayerResponseHandler implements MessageFormatHandler {
     }
 
     private String acknowledgment(PayerFile file, List<JournalEntry> stored) {
-        return file.acknowledgment(stored, settings.timeZone(), clock.instant());
+        return file.acknowledgment(stored, settings.outputZone(), clock.instant());
     }
 
     @Override

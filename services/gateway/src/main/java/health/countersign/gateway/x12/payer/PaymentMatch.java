@@ -80,14 +80,6 @@ final class PaymentMatch {
         return !payment.isReversal() && hasOpenCharge(conflicting());
     }
 
-    /** Returns whether this is a duplicate denial of another submission than the one that the payer has decided. */
-    boolean deniesAnotherSubmission() {
-        return !payment.isReversal()
-                && payment.precedence() == DecisionPrecedence.DUPLICATE_DENIAL
-                && !history.isEmpty()
-                && history.stream().noneMatch(this::hasControlNumber);
-    }
-
     private List<ClaimDecision> conflicting() {
         DecisionPrecedence precedence = payment.precedence();
         return unreversed.stream()

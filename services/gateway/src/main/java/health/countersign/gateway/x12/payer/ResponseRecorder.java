@@ -1,7 +1,6 @@
 package health.countersign.gateway.x12.payer;
 
 import health.countersign.domain.OrganizationId;
-import health.countersign.gateway.delivery.CheckClient;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MemberServiceConnection;
@@ -38,14 +37,14 @@ final class ResponseRecorder {
 
     private final OrganizationId self;
     private final Journal journal;
-    private final CheckClient checks;
+
     private final MemberServiceConnection service;
     private final Map<String, Future<Void>> running = new HashMap<>();
 
-    ResponseRecorder(OrganizationId self, Journal journal, CheckClient checks, MemberServiceConnection service) {
+    ResponseRecorder(OrganizationId self, Journal journal, MemberServiceConnection service) {
         this.self = self;
         this.journal = journal;
-        this.checks = checks;
+
         this.service = service;
     }
 
@@ -76,8 +75,7 @@ final class ResponseRecorder {
             JournalEntry message, PayerResponse source, UUID id, List<PayerClaim> claims, FhirServer fhir) {
         return findPending(message, source, claims)
                 .compose(others -> load(others)
-                        .compose(pending ->
-                                checks.isEnabled().map(allowsParts -> map(source, claims, pending, allowsParts)))
+                        .map(pending -> map(source, claims, pending))
                         .compose(mapped -> new ClaimWriter(fhir)
                                 .put(mapped.response().put("id", id.toString()))
                                 .map(result -> result.withWarnings(mapped.warnings())))
@@ -123,25 +121,14 @@ final class ResponseRecorder {
                 .map(pending);
     }
 
-    /**
-     * Maps a response to its claim. Throws an {@link X12Exception} if the response must wait.
-     *
-     * @param allowsParts whether all reviewers accept several decisions of one payer on a claim
-     */
-    static ClaimResponseMapper map(
-            PayerResponse source, List<PayerClaim> claims, PendingResponses pending, boolean allowsParts) {
+    /** Maps a response to its claim. Throws an {@link X12Exception} if the response must wait. */
+    static ClaimResponseMapper map(PayerResponse source, List<PayerClaim> claims, PendingResponses pending) {
         if (source instanceof AcknowledgedClaim status) {
             PayerClaim claim = ClaimMatcher.select(status, claims, pending);
             return ClaimResponseMapper.of(status, claim, ClaimMatcher.isPart(status, claim, pending));
         }
         PaymentMatch match = ClaimMatcher.select((RemittedClaim) source, claims, pending);
-        // Older reviewers accept one decision only, so a duplicate denial must not take the place of a reversed one.
-        if (!allowsParts && match.fitsByPrecedence() && (!match.fitsDecisions() || match.deniesAnotherSubmission())) {
-            throw new X12Exception(
-                    CLAIM_DECIDED,
-                    "The payer has decided this charge before. This decision is recorded automatically once the"
-                            + " consortium has enabled the protocol feature 'checks'.");
-        }
+
         if (!match.fitsDecisions() && !match.fitsByPrecedence()) {
             throw match.payment().isReversal()
                     ? new X12Exception(
@@ -151,12 +138,7 @@ final class ResponseRecorder {
                             CLAIM_DECIDED,
                             "The claim already has a decision on this charge. Send its reversal (CLP02 is 22).");
         }
-        if (!allowsParts && !match.hasKnownCharge()) {
-            throw new X12Exception(
-                    CheckClient.AMENDMENT_MISSING,
-                    "This is a part of a split claim. It is recorded automatically once the consortium has enabled the"
-                            + " protocol feature 'checks'.");
-        }
+
         return ClaimResponseMapper.of(match);
     }
 }

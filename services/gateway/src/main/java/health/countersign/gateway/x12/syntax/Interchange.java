@@ -30,7 +30,8 @@ public record Interchange(Delimiters delimiters, Segment header, List<Group> gro
         return header.get(13);
     }
 
+    /** Returns whether the usage indicator (ISA15) is anything but P (production), such as T or I (information). */
     public boolean isTest() {
-        return header.get(15).equals("T");
+        return !header.get(15).equalsIgnoreCase("P");
     }
 }

@@ -214,10 +214,11 @@ final class LostValueDetector {
             return Optional.of(Hl7ToFhirTranslation.of(
                     message,
                     new SenderDefaults(
-                            ZoneOffset.UTC,
+                            Optional.of(ZoneOffset.UTC),
                             Map.of(),
                             "hospital-a",
                             message.code().equals("DFT"),
+                            true,
                             true)));
         } catch (InvalidMessageException rejected) {
             return Optional.empty();

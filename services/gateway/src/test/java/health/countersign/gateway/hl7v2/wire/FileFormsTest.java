@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a file reads the same however an editor has saved it. */
@@ -34,6 +35,29 @@ class FileFormsTest {
         assertThat(read(MESSAGE + "NTE|1||Text\n" + name + "|1", "UTF-8").get(0).segments())
                 .map(Segment::name)
                 .containsExactly("MSH", "PID", "NTE", name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "M M, ''",
+        "FHS| BHS| M M BTS|002 BHS| BTS|0 BHS| M BTS FTS|3, ''",
+        "FHS| M M FTS|1, ''",
+        "BHS| M BTS||comment, ''",
+        "BHS| M BTS|2, 'BTS: Expected 2 messages, found 1.'",
+        "BHS| BTS|2, 'BTS: Expected 2 messages, found 0.'",
+        "FHS| BHS| M BTS|1 FTS|2, 'FTS: Expected 2 batches, found 1.'",
+        "FHS| BHS| M, 'BTS: The trailer is missing.'",
+        "BHS| M BHS| M BTS|1, 'BTS: The trailer is missing.'",
+        "FHS| BHS| M BTS|1, 'FTS: The trailer is missing.'"
+    })
+    void comparesTrailersWithContent(String layout, String expected) {
+        String file = layout.replace("HS|", "HS|^~\\&").replace(" ", "\r").replace("M", MESSAGE);
+
+        assertThat(Hl7Batch.of(Buffer.buffer(file))
+                        .incomplete()
+                        .map(Hl7Error::describe)
+                        .orElse(""))
+                .isEqualTo(expected.isEmpty() ? "" : expected + " Send the whole batch again.");
     }
 
     private static List<Hl7Message> read(String file, String charset) {

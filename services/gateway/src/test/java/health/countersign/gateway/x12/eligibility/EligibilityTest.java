@@ -12,10 +12,12 @@ import health.countersign.gateway.x12.syntax.CheckedFile;
 import health.countersign.gateway.x12.syntax.Envelope.Kind;
 import health.countersign.processes.Pyx12Extension;
 import io.vertx.core.buffer.Buffer;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +31,7 @@ class EligibilityTest {
     static final Pyx12Extension PYX12 = new Pyx12Extension();
 
     private static final LocalDateTime NOW = LocalDateTime.of(2026, 3, 20, 10, 0);
+    private static final Optional<LocalDate> TODAY = Optional.of(NOW.toLocalDate());
     private static final String HEADING = """
             BHT*0022*13*ASK-1*20260320*1000~HL*1**20*1~NM1*PR*2*PRAIRIE MUTUAL*****PI*60054~
             HL*2*1*21*1~NM1*1P*2*LAKESIDE*****XX*1234567893~
@@ -90,15 +93,21 @@ class EligibilityTest {
                         "HL*4*3*23*0", "NM1*03*1*Lindqvist*Runa", "EB*1**30**GOLD", "HL*6*5*23*0", "AAA*N**67*C");
     }
 
+    @Test
+    void withoutATimeZoneTodayIsTheSendersDate() {
+        EligibilityInquiry inquiry = read(subscriber("SAGA", "")).items().get(0);
+
+        assertThat(inquiry.days(Optional.empty())).isEqualTo(inquiry.days(Optional.of(LocalDate.of(2026, 3, 20))));
+    }
+
     @ParameterizedTest
     @CsvSource({"MI*W4,MI*000000000,72", "D8*19850201,D8*02011985,58", "D8*20260301,D8*2026,57"})
     void invalidValueIsReportedWithoutASearch(String right, String wrong, String reason) {
         CheckedFile<EligibilityInquiry> file =
                 read(subscriber("SAGA", "DMG*D8*19850201~DTP*291*D8*20260301~").replace(right, wrong));
         EligibilityInquiry inquiry = file.items().get(0);
-        EligibilityResult result = new CoverageFinder(null, SETTINGS, NOW.toLocalDate())
-                .find(inquiry)
-                .result();
+        EligibilityResult result =
+                new CoverageFinder(null, SETTINGS, TODAY).find(inquiry).result();
 
         assertThat(segments(PYX12.add(EligibilityResponder.report(file, List.of(new Answer(inquiry, result)), NOW)
                         .response())))
@@ -146,9 +155,9 @@ class EligibilityTest {
 
     private List<String> answer(String levels) {
         CheckedFile<EligibilityInquiry> file = read(levels);
-        CoverageFinder finder = new CoverageFinder(null, SETTINGS, NOW.toLocalDate());
+        CoverageFinder finder = new CoverageFinder(null, SETTINGS, TODAY);
         List<Answer> answers = file.items().stream()
-                .map(inquiry -> new Answer(inquiry, finder.select(inquiry, inquiry.days(NOW.toLocalDate()), stored)))
+                .map(inquiry -> new Answer(inquiry, finder.select(inquiry, inquiry.days(TODAY), stored)))
                 .toList();
         return segments(
                 PYX12.add(EligibilityResponder.report(file, answers, NOW).response()));

@@ -54,7 +54,6 @@ class ClaimMatchingTest {
     private final List<ObjectNode> claims = new ArrayList<>(List.of(claim(PROFESSIONAL)));
     private final List<ObjectNode> responses = new ArrayList<>();
     private final Map<PayerResponse, String> held = new LinkedHashMap<>();
-    private boolean hasFeature = true;
 
     @Test
     void partsByLinesAndUnitsReachTheOfficeWithTheirItems() {
@@ -120,15 +119,6 @@ class ClaimMatchingTest {
                         .map(response -> response.deepCopy().without("id").toString()))
                 .hasSize(2)
                 .doesNotHaveDuplicates();
-    }
-
-    @Test
-    void partWaitsForTheProtocolFeature() {
-        PayerResponse part =
-                read(check("1", "150", "100", "A", VISIT)).checked().items().get(0);
-
-        assertThatThrownBy(() -> ResponseRecorder.map(part, load(claims, responses), PendingResponses.NONE, false))
-                .hasMessageContaining("protocol feature 'checks'");
     }
 
     @ParameterizedTest
@@ -213,23 +203,6 @@ class ClaimMatchingTest {
                 .extracting(decision ->
                         decision.response().at("/identifier/0/value").asText())
                 .containsExactly("B");
-    }
-
-    @Test
-    void paymentAfterADenialWaitsForTheProtocolFeature() {
-        hasFeature = false;
-        send(denial("16", "D"), WHOLE);
-
-        assertThat(held.values()).containsExactly("claim-decided");
-    }
-
-    @Test
-    void heldDuplicateDenialDoesNotTakeThePlaceOfAReversedPayment() {
-        hasFeature = false;
-        send(WHOLE, denial("18", "D"), check("22", "-185.5", "-80", "ICN-1", ""), check("1", "185.5", "90", "E", ""));
-
-        assertThat(held.keySet()).extracting(PayerResponse::controlNumber).containsExactly("D");
-        assertThat(summary().paid()).isEqualByComparingTo("90");
     }
 
     private static String denial(String reason, String controlNumber) {
@@ -387,7 +360,7 @@ class ClaimMatchingTest {
                         .filter(other -> held.get(other).equals("claim-decided"))
                         .toList());
         try {
-            responses.add(received(ResponseRecorder.map(response, load(claims, responses), pending, hasFeature)
+            responses.add(received(ResponseRecorder.map(response, load(claims, responses), pending)
                     .response()));
             held.remove(response);
         } catch (X12Exception waiting) {

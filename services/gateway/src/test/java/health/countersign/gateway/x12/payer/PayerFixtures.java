@@ -78,7 +78,7 @@ final class PayerFixtures {
     /** Maps the first message that the gateway stores for a file. */
     static ClaimResponseMapper map(String file, List<PayerClaim> candidates) {
         Buffer stored = read(file).messages().get(0).content();
-        return ResponseRecorder.map(PayerResponseHandler.single(stored), candidates, PendingResponses.NONE, true);
+        return ResponseRecorder.map(PayerResponseHandler.single(stored), candidates, PendingResponses.NONE);
     }
 
     static ObjectNode response(String file, List<PayerClaim> candidates) {

@@ -292,8 +292,8 @@ class PayerResponseTest {
                     .flatMap(file -> file.messages().stream())
                     .filter(message -> message.rejection().isEmpty())
                     .map(message -> PayerFile.parse(message.content()).items().get(0))
-                    .mapToInt(response -> ElementParser.ifValid(() ->
-                                            ResponseRecorder.map(response, undecided, PendingResponses.NONE, true))
+                    .mapToInt(response -> ElementParser.ifValid(
+                                            () -> ResponseRecorder.map(response, undecided, PendingResponses.NONE))
                                     .isPresent()
                             ? 1
                             : 0)
