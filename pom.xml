@@ -30,13 +30,13 @@
     <module>common/hapi</module>
     <module>common/ledger</module>
     <module>common/platform</module>
-    <module>common/rules</module>
+    <module>services/member/rules</module>
     <module>common/consortium</module>
-    <module>common/store</module>
-    <module>common/member</module>
-    <module>common/rest-api</module>
-    <module>common/fhir-api</module>
-    <module>common/server</module>
+    <module>services/member/store</module>
+    <module>services/member/core</module>
+    <module>services/member/rest-api</module>
+    <module>services/member/fhir-api</module>
+    <module>services/member/server</module>
     <module>services/medical</module>
     <module>services/billing</module>
     <module>services/insurance</module>

@@ -108,7 +108,7 @@ def main() -> int:
     parser.add_argument("--excluded", metavar="CLASS", help="a test class that the run did not include")
     parser.add_argument("--fail-on-retry", action="store_true", help="fail if a test passed only on retry")
     arguments = parser.parse_args()
-    reports = sorted(arguments.checkout.glob("*/*/target/**/*-reports/TEST-*.xml"))
+    reports = sorted(arguments.checkout.glob("**/target/**/*-reports/TEST-*.xml"))
     results = [result for report in reports for result in read_report(report)]
     shards = without_class(read_shards(arguments.checkout / ".ci" / "shards"), arguments.excluded)
     errors = check(results, shards, arguments.shard, arguments.fail_on_retry)

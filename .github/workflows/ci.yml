@@ -28,4 +28,4 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: test-reports
-          path: ${{ runner.temp }}/tmp.*/countersign/*/*/target/*-reports
+          path: ${{ runner.temp }}/tmp.*/countersign/**/target/*-reports

@@ -58,7 +58,7 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: test-reports-${{ matrix.shard || 'commit-checks' }}
-          path: ${{ runner.temp }}/tmp.*/countersign/*/*/target/*-reports
+          path: ${{ runner.temp }}/tmp.*/countersign/**/target/*-reports
       - if: matrix.shard == 'coverage'
         uses: actions/upload-artifact@v6
         with:

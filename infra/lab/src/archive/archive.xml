@@ -62,7 +62,9 @@
         <include>helm/*/dashboard.json</include>
         <include>infra/*.md</include>
         <include>infra/*/*.md</include>
+        <include>services/*.md</include>
         <include>services/*/*.md</include>
+        <include>services/member/*/*.md</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

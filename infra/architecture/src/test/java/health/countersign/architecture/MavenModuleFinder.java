@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 final class MavenModuleFinder {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
+    private static final Map<String, String> PACKAGES = Map.of("countersign", "app", "core", "member");
 
     private MavenModuleFinder() {}
 
@@ -29,11 +31,11 @@ final class MavenModuleFinder {
 
     /**
      * Returns the Java package of a module. The package is named after the module's directory, with any hyphens
-     * removed. The exception is the module {@code countersign}, whose package is named {@code app}.
+     * removed. The exceptions are {@code countersign}, whose package is {@code app}, and {@code member/core}.
      */
     static String packageOf(Path module) {
         String name = module.getFileName().toString();
-        return "health.countersign." + (name.equals("countersign") ? "app" : name.replace("-", ""));
+        return "health.countersign." + PACKAGES.getOrDefault(name, name.replace("-", ""));
     }
 
     private static boolean hasClasses(Path module) {

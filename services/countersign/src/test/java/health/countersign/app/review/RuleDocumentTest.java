@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import health.countersign.billing.BillingRules;
 import health.countersign.insurance.InsuranceRules;
 import health.countersign.medical.MedicalRules;
+import health.countersign.processes.RepositoryFiles;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +36,7 @@ class RuleDocumentTest {
                                 appliedBy(rule.getKey(), ruleSets)))
                 .collect(Collectors.joining("\n"));
 
-        assertThat(Files.readString(root().resolve("docs/reference/review-rules.md")))
+        assertThat(Files.readString(RepositoryFiles.resolve("docs/reference/review-rules.md")))
                 .contains(table);
         ruleSets.values().forEach(ruleSet -> assertThat(all.catalog()).containsAllEntriesOf(ruleSet.catalog()));
     }
@@ -46,13 +46,5 @@ class RuleDocumentTest {
                 .filter(ruleSet -> ruleSet.catalog().containsKey(code))
                 .count();
         return applying == ruleSets.size() ? "all" : "medical";
-    }
-
-    private static Path root() {
-        Path here = Path.of("").toAbsolutePath();
-        while (!Files.isDirectory(here.resolve("docs"))) {
-            here = here.getParent();
-        }
-        return here;
     }
 }

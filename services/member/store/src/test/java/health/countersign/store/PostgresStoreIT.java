@@ -1,0 +1,146 @@
+package health.countersign.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import health.countersign.platform.settings.Secret;
+import health.countersign.processes.RepositoryFiles;
+import health.countersign.store.engine.PostgresSettings;
+import health.countersign.store.engine.PostgresSettings.Login;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
+import health.countersign.store.engine.StoreException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.flywaydb.core.api.FlywayException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class PostgresStoreIT extends StoreContract {
+
+    @AutoClose
+    private static PostgresTestServer postgres;
+
+    private PostgresSettings settings;
+
+    @BeforeAll
+    static void start() {
+        postgres = PostgresTestServer.start();
+    }
+
+    @Override
+    protected ReadModelDatabaseSettings settings() {
+        settings = settings == null ? postgres.fresh() : settings;
+        return ReadModelDatabaseSettings.postgres(settings);
+    }
+
+    @Override
+    protected void deleteReadModel() {
+        postgres.server().execute(PostgresTestServer.DATABASE, "DROP SCHEMA %s CASCADE;".formatted(settings.schema()));
+    }
+
+    @Test
+    void serviceRoleHasOnlyDataPrivileges() {
+        assertThat(List.of(
+                        "CREATE TABLE mine (n INTEGER)",
+                        "DROP TABLE meta",
+                        "ALTER TABLE meta ADD COLUMN mine INTEGER",
+                        "TRUNCATE answers",
+                        "CREATE TEMPORARY TABLE mine (n INTEGER)",
+                        "UPDATE reads SET subject = 'somebody else'",
+                        "DELETE FROM reads",
+                        "UPDATE read_records SET subject = 'somebody else'",
+                        "DELETE FROM read_records",
+                        "TRUNCATE read_records",
+                        "DELETE FROM flyway_schema_history",
+                        "CREATE SCHEMA mine"))
+                .allSatisfy(statement -> assertThatThrownBy(() -> write(session -> session.update(statement)))
+                        .cause()
+                        .isInstanceOf(StoreException.class)
+                        .hasMessageContaining("42501"));
+    }
+
+    @Test
+    void serviceWithoutMigratorOpensExistingSchema() throws Exception {
+        String generation = database.generation();
+
+        try (Database reopened =
+                Database.open(ReadModelDatabaseSettings.postgres(PostgresTestServer.withoutMigrator(settings)))) {
+            assertThat(reopened.generation()).isEqualTo(generation);
+        }
+    }
+
+    @Test
+    void serviceWithoutMigratorCannotCreateTables() {
+        PostgresSettings empty = PostgresTestServer.withoutMigrator(postgres.fresh());
+
+        assertThatThrownBy(() -> Database.open(ReadModelDatabaseSettings.postgres(empty)))
+                .isInstanceOf(FlywayException.class)
+                .hasMessageContaining("permission denied");
+    }
+
+    @Test
+    void twoStoresInOneDatabaseAreIndependent() throws Exception {
+        try (Database second = Database.open(ReadModelDatabaseSettings.postgres(postgres.fresh()))) {
+            second.write(session -> {
+                        put(session, "n-second");
+                        return database.write(other -> put(other, "n-first")).join();
+                    })
+                    .get();
+
+            assertThat(second.generation()).isNotEqualTo(database.generation());
+        }
+        assertThat(names()).containsExactly("n-first");
+    }
+
+    @Test
+    void wrongPasswordFailsImmediately() {
+        PostgresSettings wrong = new PostgresSettings(
+                settings.url(),
+                settings.user(),
+                Optional.of(new Secret("wrong")),
+                settings.schema(),
+                Optional.empty(),
+                1,
+                settings.timeouts());
+
+        assertThatThrownBy(() -> Database.open(ReadModelDatabaseSettings.postgres(wrong)))
+                .isInstanceOf(SQLException.class)
+                .hasMessageContaining("password authentication failed");
+    }
+
+    @Test
+    void documentedRolesAreSufficient() throws Exception {
+        String document = Files.readString(RepositoryFiles.resolve("docs/how-to/postgres.md"));
+        Matcher sql =
+                Pattern.compile("```sql\n(CREATE ROLE .*?)```", Pattern.DOTALL).matcher(document);
+        assertThat(sql.find()).isTrue();
+        postgres.server().execute("postgres", sql.group(1));
+
+        PostgresSettings documented = new PostgresSettings(
+                postgres.server().url("hospital_a"),
+                "hospital_a",
+                Optional.of(new Secret("change this")),
+                "countersign",
+                Optional.of(new Login("hospital_a_maker", Optional.of(new Secret("and this")))),
+                1,
+                settings.timeouts());
+        try (Database opened = Database.open(ReadModelDatabaseSettings.postgres(documented))) {
+            assertThat(opened.write(session -> put(session, "n1")).get()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void writersLeaveNothingBehindWhenTheyAreClosed() throws Exception {
+        write(session -> put(session, "n1"));
+
+        database.close();
+
+        String left = "SELECT name FROM %s.meta WHERE name LIKE '%%1';".formatted(settings.schema());
+        assertThat(postgres.server().execute(PostgresTestServer.DATABASE, left)).isEqualTo("n1");
+    }
+}
