@@ -1,5 +1,5 @@
 # Alerting rules for Prometheus. List this file under 'rule_files', or set 'monitoring.enabled' in the chart.
-# docs/how-to/monitoring.md has a runbook entry for each alert, and explains the series whose names contain a colon.
+# docs/monitoring/guide.md has a runbook entry for each alert, and explains the series whose names contain a colon.
 groups:
   - name: countersign
     rules:

@@ -1,7 +1,7 @@
 {{- /* The unsafe values of this release, as a YAML list of messages. */ -}}
 {{- define "countersign.unsafeValues" -}}
 {{- if eq (.Values.auth.privacy | default "") "legacy" }}
-- The privacy mode 'legacy' no longer exists. Prepare your clients as described in docs/how-to/upgrade.md#from-050, and
+- The privacy mode 'legacy' no longer exists. Prepare your clients as described in docs/upgrade.md#from-050, and
   then delete auth.privacy.
 {{- end }}
 {{- if and (or .Values.organizations .Values.kafka.bootstrapServers .Values.ledger.nodes) (not .Values.image.repository) }}

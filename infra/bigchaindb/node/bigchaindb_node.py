@@ -1,4 +1,4 @@
-"""Runs and administers a production BigchainDB node. See docs/how-to/ledger-nodes.md for the settings.
+"""Runs and administers a production BigchainDB node. See docs/ledger/guide.md for the settings.
 
 Exit codes: 0 success; 1 the node has failed, is unavailable or is catching up; 2 invalid settings or arguments.
 """

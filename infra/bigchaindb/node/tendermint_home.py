@@ -48,7 +48,7 @@ def prepare_signing_state(data: Path, sign_from: int | None) -> None:
         if any(data.glob('*.db')):
             raise UsageError(
                 f'{file} is missing although the node has run before, so the node might sign conflicting votes; '
-                'set BIGCHAINDB_SIGN_FROM as described in docs/how-to/ledger-nodes.md'
+                'set BIGCHAINDB_SIGN_FROM as described in docs/ledger/guide.md'
             )
         logger.info('Starting with an empty data directory. A replacement node needs BIGCHAINDB_SIGN_FROM')
     write_durably(file, json.dumps({'height': str(sign_from or 0), 'round': '0', 'step': 0}))

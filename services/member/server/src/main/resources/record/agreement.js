@@ -217,7 +217,7 @@ export class Agreement {
 
   maySeal(organizations) { return satisfies(organizations, this.#sealPolicy()); }
 
-  /** What the output of a transaction must be, apart from its `uri`: docs/reference/pack-format.md, "Verifying a lane". */
+  /** What the output of a transaction must be, apart from its `uri`: docs/proof/reference.md, "Verifying a lane". */
   get lock() {
     const keys = [];
     const threshold = (need, subconditions) => ({ type: 'threshold-sha-256', threshold: need, subconditions });

@@ -1,4 +1,4 @@
-// Whether an amendment may follow a version of the consortium: docs/reference/pack-format.md, "Verifying an amendment".
+// Whether an amendment may follow a version of the consortium: docs/proof/reference.md, "Verifying an amendment".
 import { canonical, digest, isAscending, isSigned, statement } from './hashes.js';
 
 const USES = ['approval', 'seal', 'recovery', 'wrapping'];

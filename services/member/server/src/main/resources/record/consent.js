@@ -1,4 +1,4 @@
-// Who else may read the record; people give and end that here: docs/how-to/consent.md.
+// Who else may read the record; people give and end that here: docs/privacy/guide.md.
 
 import { consentCards, consentPatients, consentWriter, endButton, mayManageConsents, memberSelect, openConsentDialog, selectableMembers } from './consent-dialog.js';
 import {

@@ -1,4 +1,4 @@
-// A lane of the ledger from its first transaction on, and which of its changes stand: docs/reference/pack-format.md, "How to verify".
+// A lane of the ledger from its first transaction on, and which of its changes stand: docs/proof/reference.md, "How to verify".
 import { counts, fingerprintOf } from './amendment.js';
 import { canonical, digest, laneOf, sha3Hex } from './hashes.js';
 import { read } from './transaction.js';

@@ -1,4 +1,4 @@
-// A transaction of BigchainDB with a batch of changes, as docs/reference/ledger.md has it.
+// A transaction of BigchainDB with a batch of changes, as docs/ledger/reference.md has it.
 import { bytes, canonical, digest, isAscending, sha3, sha3Hex } from './hashes.js';
 
 const MOST_IN_GROUP = 8;
@@ -27,7 +27,7 @@ const isSome = (ids) => isAscending(ids) && ids.length > 0;
 const isGroup = (group, own) => Array.isArray(group) && group.length >= 2 && group.length <= MOST_IN_GROUP && new Set(group).size === group.length && group.includes(own);
 const isPair = (tree, flag) => typeof tree?.[flag] === 'boolean' && Object.keys(tree).length === 2;
 
-/** Whether a header has the form that its `v` says: docs/reference/pack-format.md, "Verifying a lane". */
+/** Whether a header has the form that its `v` says: docs/proof/reference.md, "Verifying a lane". */
 function isHeader({ v, commitment, handover, readers, group, erasure, audience, restrictions }) {
   const additions = [handover, readers, group, erasure].filter((each) => each !== undefined).length;
   const version = audience !== undefined || restrictions !== undefined ? 3 : additions ? 2 : 1;

@@ -24,7 +24,7 @@ class PackSpecificationTest {
 
     @BeforeAll
     static void readSpecification() throws IOException {
-        specification = Files.readString(Path.of("../../docs/reference/pack-format.md"));
+        specification = Files.readString(Path.of("../../docs/proof/reference.md"));
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the documentation of topics and ACLs matches their definitions in the code. */
 class DocumentsTest {
-    private static final Path TOPICS_PAGE = Path.of("../../docs/reference/topics.md");
+    private static final Path TOPICS_PAGE = Path.of("../../docs/operations/reference.md");
 
     @Test
     void topicTableMatchesThePlans() throws IOException {

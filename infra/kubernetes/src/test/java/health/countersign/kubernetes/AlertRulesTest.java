@@ -50,7 +50,7 @@ class AlertRulesTest {
 
     @Test
     void everyAlertIsDocumented() throws Exception {
-        String page = Files.readString(HelmChartRenderer.DIRECTORY.resolve("../../docs/how-to/monitoring.md"));
+        String page = Files.readString(HelmChartRenderer.DIRECTORY.resolve("../../docs/monitoring/guide.md"));
         List<String> documented = ROW.matcher(page)
                 .results()
                 .map(MatchResult::group)

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChartSafetyTest {
     private static final String OPEN_PORT = "demo-insurer-ledger-peers opens Tendermint's peer port";
     private static final String[] PROBLEMS = {
-        "docs/how-to/upgrade.md#from-050",
+        "docs/upgrade.md#from-050",
         " image.repository is not set",
         "ledgerNode.image.repository is not set",
         OPEN_PORT,

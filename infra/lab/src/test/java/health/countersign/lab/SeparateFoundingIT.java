@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the steps of docs/how-to/founding.md with two organizations whose programs run as separate processes. */
+/** Follows the steps of docs/consortium/guide.md with two organizations whose programs run as separate processes. */
 @LongRunning
 class SeparateFoundingIT {
 

@@ -87,7 +87,7 @@ class KeycloakIT {
     }
 
     private static JsonNode documentedIssuer() throws IOException {
-        String manual = Files.readString(Path.of("../../docs/how-to/authentication.md"));
+        String manual = Files.readString(Path.of("../../docs/authentication/guide.md"));
         int start = manual.indexOf("keycloak:\n");
         return new YAMLMapper()
                 .readTree(manual.substring(start, manual.indexOf("```", start))

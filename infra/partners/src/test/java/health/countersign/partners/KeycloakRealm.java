@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A Keycloak realm that is set up by following the steps in docs/how-to/authentication.md. Keep this class and that
+ * A Keycloak realm that is set up by following the steps in docs/authentication/guide.md. Keep this class and that
  * page in sync.
  */
 final class KeycloakRealm {
@@ -21,7 +21,7 @@ final class KeycloakRealm {
 
     private final KeycloakServer server;
 
-    /** Creates the realm with its roles and client scopes (Keycloak steps 1 and 2 in docs/how-to/authentication.md). */
+    /** Creates the realm with its roles and client scopes (Keycloak steps 1 and 2 in docs/authentication/guide.md). */
     KeycloakRealm(KeycloakServer server) {
         this.server = server;
         server.post("", json("{realm: ?, enabled: true}", NAME));
@@ -33,7 +33,7 @@ final class KeycloakRealm {
 
     /**
      * Adds a user, and a group of the same name that has these roles (Keycloak step 3 in
-     * docs/how-to/authentication.md).
+     * docs/authentication/guide.md).
      */
     void addUser(String name, String... roles) {
         String group = server.post(PATH + "/groups", JsonObject.of("name", name));
@@ -45,7 +45,7 @@ final class KeycloakRealm {
     }
 
     /**
-     * Adds the OAuth client of the patient record web page (Keycloak steps 4 to 6 in docs/how-to/authentication.md).
+     * Adds the OAuth client of the patient record web page (Keycloak steps 4 to 6 in docs/authentication/guide.md).
      */
     void addPageClient(String origin) {
         String page = origin + "/record/";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the Keycloak recipe in docs/how-to/smart-apps.md, from which it reads the script and the settings. */
+/** Tests the Keycloak recipe in docs/authentication/guide.md, from which it reads the script and the settings. */
 @LongRunning
 @ExtendWith(ProxiedConsortiumExtension.class)
 class SmartKeycloakIT {
@@ -55,7 +55,7 @@ class SmartKeycloakIT {
 
     @BeforeAll
     static void start(ProxiedConsortiumFixture organizations) throws IOException {
-        String manual = Files.readString(Path.of("../../docs/how-to/smart-apps.md"));
+        String manual = Files.readString(Path.of("../../docs/authentication/guide.md"));
         recipe = manual.substring(manual.indexOf("## Use Keycloak"));
         keycloak = new KeycloakServer(directory, home -> Uncheck.run(() -> installScript(home)));
         app = new BrowserSmartApp();

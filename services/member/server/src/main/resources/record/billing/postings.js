@@ -1,4 +1,4 @@
-// Builds the PaymentReconciliations that record the billing office's actions (docs/reference/accounts.md).
+// Builds the PaymentReconciliations that record the billing office's actions (docs/claims/reference.md).
 
 import { isRoutineReason } from '../reading/adjustment-reasons.js';
 import { many } from '../reading/json.js';

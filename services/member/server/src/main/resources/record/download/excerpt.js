@@ -1,4 +1,4 @@
-// Builds an excerpt: a pack that proves the entries of one Bundle (docs/reference/pack-format.md, "Excerpts").
+// Builds an excerpt: a pack that proves the entries of one Bundle (docs/proof/reference.md, "Excerpts").
 
 import { charter } from '../consortium.js';
 import { bytes, canonical, digest, globalId, maskLeaf } from '../hashes.js';

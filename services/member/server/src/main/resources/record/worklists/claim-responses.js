@@ -1,4 +1,4 @@
-// Builds the ClaimResponse resources that record a payer's decision, as docs/reference/x12-remittance.md describes them.
+// Builds the ClaimResponse resources that record a payer's decision, as docs/x12/reference.md describes them.
 
 import { concept, localDateTime } from '../editing/resources.js';
 import { sha256Hex } from '../hashes.js';

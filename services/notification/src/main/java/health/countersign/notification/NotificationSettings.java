@@ -53,7 +53,7 @@ public record NotificationSettings(
         if (webhooks.organization().isEmpty()
                 && !auth.issuers().values().stream().allMatch(AuthSettings.Issuer::namesOrganizations)) {
             throw new IllegalArgumentException("the local issuer under 'auth.issuers' must list under"
-                    + " 'organizations' those that its tokens may name. See docs/how-to/upgrade.md#from-050");
+                    + " 'organizations' those that its tokens may name. See docs/upgrade.md#from-050");
         }
         if (window < 1_000) {
             throw new IllegalArgumentException(

@@ -36,7 +36,7 @@ final class KeyLoader {
                 .toList();
         if (usable.isEmpty()) {
             throw new KeyServiceException("the key service has none of the keys that " + directory.directory()
-                    + " refers to; check 'vault.mount', or see docs/how-to/key-service.md if the keys are lost");
+                    + " refers to; check 'vault.mount', or see docs/operations/guide.md if the keys are lost");
         }
         return usable;
     }

@@ -135,7 +135,7 @@ final class TokenRenewer {
     private static JsonObject require(Response response, String section, String number) {
         if (!response.succeeded() || !(response.section(section).getValue(number) instanceof Number)) {
             throw new SignerUnavailableException(response.describeFailure()
-                    + "; check that the token is valid and has the policy from docs/how-to/key-service.md");
+                    + "; check that the token is valid and has the policy from docs/operations/guide.md");
         }
         return response.section(section);
     }

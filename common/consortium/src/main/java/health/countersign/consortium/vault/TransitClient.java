@@ -95,7 +95,7 @@ public final class TransitClient implements AutoCloseable {
         JsonObject description = connection
                 .get("keys/" + key.name())
                 .orElseThrow(() -> new KeyServiceException("the key service has no transit key " + key.name()
-                        + "; check 'vault.mount', or see docs/how-to/key-service.md if the key is lost"));
+                        + "; check 'vault.mount', or see docs/operations/guide.md if the key is lost"));
         if (!field(description, "type").equals(type)) {
             throw new KeyServiceException(
                     "the transit key " + key.name() + " is not of type " + type + "; restore the original key file");
@@ -104,7 +104,7 @@ public final class TransitClient implements AutoCloseable {
             if (description.getBoolean(property, false)) {
                 throw new KeyServiceException(
                         "the transit key %s is unsafe, because '%s' is set".formatted(key.name(), property)
-                                + "; replace it as described in docs/how-to/key-service.md");
+                                + "; replace it as described in docs/operations/guide.md");
             }
         }
         return description;

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A published limit of a vital sign, for one range of ages. docs/reference/warnings.md names the sources.
+ * A published limit of a vital sign, for one range of ages. docs/warnings/reference.md names the sources.
  *
  * @param fromAge in years
  * @param toAge in years, exclusive

@@ -30,7 +30,7 @@ public record AuthSettings(
         if (privacy.filter(mode -> !mode.equals("strict")).isPresent()) {
             throw new IllegalArgumentException("must not set 'privacy' to anything but 'strict', because the mode"
                     + " 'legacy' has been removed. Prepare your clients as described in"
-                    + " docs/how-to/upgrade.md#from-050, and then delete 'auth.privacy'");
+                    + " docs/upgrade.md#from-050, and then delete 'auth.privacy'");
         }
         if (issuers.isEmpty()) {
             throw new IllegalArgumentException("must have at least one issuer under 'issuers'");
@@ -96,7 +96,7 @@ public record AuthSettings(
             if (organization.isEmpty() && organizations.isEmpty() && !LocalTokenIssuer.USER_ISSUER.equals(issuer)) {
                 throw new IllegalArgumentException("must set 'organization' to the organization that this issuer's"
                         + " tokens act for," + " or list under 'organizations' those that its tokens may name."
-                        + " See docs/how-to/upgrade.md#from-050");
+                        + " See docs/upgrade.md#from-050");
             }
         }
 

@@ -18,7 +18,7 @@ import org.apache.commons.io.IOUtils;
  * Checks invariant I1: everything on the ledger has the required signatures. The standalone verifier {@code
  * infra/verify/Verify.java} does the check in a separate process. The verifier's input is the pack (a single-file
  * export of the ledger) that the test exported. If the test exported no pack, this class builds one from the saved
- * ledger transactions, without the contents of the changes. See docs/reference/pack-format.md.
+ * ledger transactions, without the contents of the changes. See docs/proof/reference.md.
  */
 public final class LedgerSignatureInvariantChecker {
     /**

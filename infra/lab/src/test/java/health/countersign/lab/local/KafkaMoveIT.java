@@ -44,7 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The drill of docs/how-to/move-kafka.md: the old cluster first shuts a member out, and then disappears. */
+/** The drill of docs/consortium/guide.md: the old cluster first shuts a member out, and then disappears. */
 @LongRunning
 class KafkaMoveIT {
     private static final String AUTHOR = "hospital-a";

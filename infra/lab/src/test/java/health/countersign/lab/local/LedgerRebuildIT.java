@@ -52,7 +52,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The drill of docs/how-to/rebuild-the-ledger.md: the ledger is lost with all its data and keys. */
+/** The drill of docs/ledger/guide.md: the ledger is lost with all its data and keys. */
 @LongRunning
 class LedgerRebuildIT {
     private static final List<String> VALIDATOR = List.of("validator");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of docs/how-to/ledger-nodes.md on real nodes, with a MongoDB that requires TLS and a password.
+ * Runs the commands of docs/ledger/guide.md on real nodes, with a MongoDB that requires TLS and a password.
  * {@link ProductionFoundingIT} covers the amendments and packs that go with an election.
  */
 @LongRunning

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows "Upgrade a node" of docs/how-to/ledger-nodes.md on four nodes of release 0.4.0, under continuous load. */
+/** Follows "Upgrade a node" of docs/ledger/guide.md on four nodes of release 0.4.0, under continuous load. */
 @LongRunning
 class LedgerNodeUpgradeIT {
     private static final String RELEASE = "41ea2709";

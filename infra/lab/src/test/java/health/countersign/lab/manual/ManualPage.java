@@ -8,9 +8,9 @@ import org.apache.commons.io.function.Uncheck;
 
 /** A page of the manual. A code block that tests run is preceded by the comment {@code <!-- ci: name -->}. */
 enum ManualPage {
-    AMENDMENTS("docs/how-to/amendments.md"),
-    FOUNDING("docs/how-to/founding.md"),
-    LEDGER_NODES("docs/how-to/ledger-nodes.md"),
+    AMENDMENTS("docs/consortium/guide.md"),
+    FOUNDING("docs/consortium/guide.md"),
+    LEDGER_NODES("docs/ledger/guide.md"),
     KAFKA("infra/kafka/README.md");
 
     private final String path;

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.commons.io.function.Uncheck;
 
-/** Follows docs/how-to/ledger-nodes.md on one machine. */
+/** Follows docs/ledger/guide.md on one machine. */
 final class NodeOperator {
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/how-to/backup.md for a founder and a later member. Both lose their folders and databases after an
+ * Follows docs/recovery/guide.md for a founder and a later member. Both lose their folders and databases after an
  * erasure, and are restored from nothing but a backup that predates the erasure.
  */
 @LongRunning

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the upgrade steps of docs/how-to/upgrade.md for a consortium that an earlier release has founded. */
+/** Follows the upgrade steps of docs/upgrade.md for a consortium that an earlier release has founded. */
 @LongRunning
 class ConsortiumUpgradeIT {
     private static final int CHANGES_PER_STEP = 5;

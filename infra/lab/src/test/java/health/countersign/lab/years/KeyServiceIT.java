@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/how-to/key-service.md with real Vault servers. The ward founds with its key service, and the hospice
+ * Follows docs/operations/guide.md with real Vault servers. The ward founds with its key service, and the hospice
  * joins with it. The clinic moves into a second one, which is later suspended and then lost.
  */
 @LongRunning

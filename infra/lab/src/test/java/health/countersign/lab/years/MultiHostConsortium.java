@@ -82,7 +82,7 @@ final class MultiHostConsortium implements AutoCloseable {
     }
 
     /**
-     * Founds the consortium of clinic, lab and ward by following docs/how-to/founding.md.
+     * Founds the consortium of clinic, lab and ward by following docs/consortium/guide.md.
      *
      * @param moreSections the sections besides identity, medical and consent; all founders write and read each section
      */

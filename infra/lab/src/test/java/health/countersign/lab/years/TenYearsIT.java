@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Simulates a consortium's first ten years with the commands of docs/how-to/amendments.md and docs/how-to/erasure.md.
+ * Simulates a consortium's first ten years with the commands of docs/consortium/guide.md and docs/erasure/guide.md.
  * Each program is a separate process, and two organizations submit changes throughout.
  */
 @LongRunning

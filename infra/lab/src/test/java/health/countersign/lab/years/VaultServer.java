@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Assertions;
 
 /** A real Vault in development mode on the loopback interface. Its tokens have only the policies from the manual. */
 final class VaultServer implements AutoCloseable {
-    private static final Path MANUAL = Path.of("../../docs/how-to/key-service.md");
+    private static final Path MANUAL = Path.of("../../docs/operations/guide.md");
 
     private final String rootToken = UUID.randomUUID().toString();
     private final URI url =

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The file names and size limits of a pack ({@code docs/reference/pack-format.md}). */
+/** The file names and size limits of a pack ({@code docs/proof/reference.md}). */
 final class PackFormat {
     static final String KIND = "countersign-pack";
     static final long VERSION = 1;

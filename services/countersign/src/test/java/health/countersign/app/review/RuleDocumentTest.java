@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the table in docs/reference/review-rules.md matches the rule sets. */
+/** Checks that the table in docs/review/reference.md matches the rule sets. */
 class RuleDocumentTest {
     @Test
     void documentMatchesRuleSets() throws IOException {
@@ -36,7 +36,7 @@ class RuleDocumentTest {
                                 appliedBy(rule.getKey(), ruleSets)))
                 .collect(Collectors.joining("\n"));
 
-        assertThat(Files.readString(RepositoryFiles.resolve("docs/reference/review-rules.md")))
+        assertThat(Files.readString(RepositoryFiles.resolve("docs/review/reference.md")))
                 .contains(table);
         ruleSets.values().forEach(ruleSet -> assertThat(all.catalog()).containsAllEntriesOf(ruleSet.catalog()));
     }

@@ -54,7 +54,7 @@ class BackportRequirementsTest {
     void everyShallHasATestOrAnExclusionInTheManual() throws IOException {
         List<String> required = find(
                 SHALL, SampleDataLocator.folder("subscriptions/backport").resolve("server-requirements-1.1.0.csv"));
-        List<String> excluded = find(EXCLUSION, ROOT.resolve("docs/reference/subscriptions.md"));
+        List<String> excluded = find(EXCLUSION, ROOT.resolve("docs/events/reference.md"));
 
         assertThat(Stream.concat(COVERAGE.stream().flatMap(row -> row.stream().skip(2)), excluded.stream()))
                 .containsExactlyInAnyOrderElementsOf(required);

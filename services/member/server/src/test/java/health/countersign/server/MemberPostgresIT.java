@@ -83,7 +83,7 @@ class MemberPostgresIT extends MemberIT {
 
     /**
      * A database that is restored from an older backup must catch up. The test uses the SQL from
-     * docs/how-to/postgres.md.
+     * docs/operations/guide.md.
      */
     @Test
     void readModelRestoredFromBackupCatchesUp() throws Exception {

@@ -115,7 +115,7 @@ class PostgresStoreIT extends StoreContract {
 
     @Test
     void documentedRolesAreSufficient() throws Exception {
-        String document = Files.readString(RepositoryFiles.resolve("docs/how-to/postgres.md"));
+        String document = Files.readString(RepositoryFiles.resolve("docs/operations/guide.md"));
         Matcher sql =
                 Pattern.compile("```sql\n(CREATE ROLE .*?)```", Pattern.DOTALL).matcher(document);
         assertThat(sql.find()).isTrue();

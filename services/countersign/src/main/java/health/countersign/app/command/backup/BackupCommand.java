@@ -109,7 +109,7 @@ public final class BackupCommand extends ConsoleCommand {
             }
             if (!complete) {
                 console.note("the backup is incomplete, so no older backup was deleted. Recover the attachment files,"
-                        + " or name those that are permanently lost with --accept-missing; see docs/how-to/backup.md");
+                        + " or name those that are permanently lost with --accept-missing; see docs/recovery/guide.md");
                 return ExitCode.INCOMPLETE;
             }
             if (retention.isPresent() && lacksChanges) {

@@ -68,7 +68,7 @@ final class FinishFoundingCommand extends ConsortiumWriteCommandBase {
             vault.addToSettings(folder, console);
         }
         if (own.flatMap(MemberFile::ledgerNode).isPresent()) {
-            console.line("your ledger node's configuration is in %s; to run the node, see docs/how-to/ledger-nodes.md"
+            console.line("your ledger node's configuration is in %s; to run the node, see docs/ledger/guide.md"
                     .formatted(founderDirectory.ledgerNode().directory()));
         }
         console.line("founded " + signed.draft().document().version().id());

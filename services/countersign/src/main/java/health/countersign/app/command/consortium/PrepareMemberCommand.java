@@ -100,7 +100,7 @@ final class PrepareMemberCommand extends ConsortiumWriteCommandBase {
         Path node = founderDirectory.ledgerNode().directory();
         if (nodeAddress != null) {
             console.line(("the keys of your ledger node are in %s. If you join an existing consortium, the other"
-                            + " nodes must also elect your node: see docs/how-to/ledger-nodes.md")
+                            + " nodes must also elect your node: see docs/ledger/guide.md")
                     .formatted(node));
         } else if (Files.exists(node)) {
             console.note("warning: the member file omits the ledger node in %s; add --ledger-node to include it"

@@ -71,7 +71,7 @@ class ReadModelDatabaseSettingsTest {
 
     @Test
     void parsesDocumentedSettings() throws Exception {
-        String document = Files.readString(RepositoryFiles.resolve("docs/how-to/postgres.md"));
+        String document = Files.readString(RepositoryFiles.resolve("docs/operations/guide.md"));
         Matcher yaml = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL).matcher(document);
         assertThat(yaml.find()).isTrue();
         Path secret = Files.writeString(directory.resolve("secret"), "a secret");

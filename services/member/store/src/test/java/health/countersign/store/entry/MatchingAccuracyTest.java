@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Measures the accuracy of patient matching (candidate selection and scoring together) on public test sets.
- * docs/reference/matching.md describes the method.
+ * docs/patients/reference.md describes the method.
  */
 class MatchingAccuracyTest {
     private static final String COMMA_OUTSIDE_QUOTES = ",(?=([^\"]*\"[^\"]*\")*[^\"]*$)";
