@@ -83,7 +83,7 @@ class NightlyExportIT extends MemberApiTestBase {
         Path into = Files.createTempDirectory(directory, "synthea");
         Path maven = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "apt-get install maven"));
         CommandRunner.run(
-                root(),
+                RepositoryFiles.resolve(""),
                 maven.toString(),
                 "-q",
                 "-B",
