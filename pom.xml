@@ -27,6 +27,8 @@
     <module>common/network</module>
     <module>common/client</module>
     <module>common/fhir</module>
+    <module>common/accounts</module>
+    <module>common/chart</module>
     <module>common/hapi</module>
     <module>common/ledger</module>
     <module>common/platform</module>
@@ -226,6 +228,16 @@
         <dependency>
           <groupId>health.countersign</groupId>
           <artifactId>countersign-fhir</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>health.countersign</groupId>
+          <artifactId>countersign-accounts</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>health.countersign</groupId>
+          <artifactId>countersign-chart</artifactId>
           <version>${project.version}</version>
         </dependency>
         <dependency>

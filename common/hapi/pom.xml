@@ -19,6 +19,11 @@
       <artifactId>countersign-fhir</artifactId>
     </dependency>
     <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-accounts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>

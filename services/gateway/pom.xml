@@ -40,6 +40,14 @@
     </dependency>
     <dependency>
       <groupId>health.countersign</groupId>
+      <artifactId>countersign-accounts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-chart</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
       <artifactId>countersign-hapi</artifactId>
       <scope>test</scope>
     </dependency>

@@ -23,6 +23,14 @@
       <artifactId>countersign-fhir</artifactId>
     </dependency>
     <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-accounts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-chart</artifactId>
+    </dependency>
+    <dependency>
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
     </dependency>

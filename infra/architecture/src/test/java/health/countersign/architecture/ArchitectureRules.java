@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class ArchitectureRules {
     private static final String ROOT_PACKAGE = "health.countersign.";
 
-    private static final String COMMON = "domain json network fhir platform ledger";
+    private static final String COMMON = "domain json network fhir accounts chart platform ledger";
     private static final String MEMBER = COMMON + " rules consortium store member";
     /** The modules under {@code infra}, which serve only evaluation and testing. */
     private static final String[] LABORATORY = {
@@ -44,12 +44,14 @@ final class ArchitectureRules {
             entry("json", ""),
             entry("network", ""),
             entry("fhir", ""),
+            entry("accounts", "fhir"),
+            entry("chart", "fhir accounts"),
             entry("hapi", "fhir"),
             entry("ledger", "domain json network"),
             entry("platform", "domain json network"),
-            entry("rules", "domain fhir"),
+            entry("rules", "domain fhir accounts chart"),
             entry("consortium", "domain json ledger platform"),
-            entry("store", "domain json network fhir platform rules consortium"),
+            entry("store", "domain json network fhir accounts platform rules consortium"),
             entry("member", COMMON + " rules consortium store"),
             entry("restapi", MEMBER),
             entry("fhirapi", MEMBER + " hapi"),
@@ -59,7 +61,7 @@ final class ArchitectureRules {
             entry("insurance", COMMON + " rules server"),
             entry("validator", COMMON),
             entry("notification", COMMON),
-            entry("gateway", "domain json network fhir platform"),
+            entry("gateway", "domain json network fhir accounts chart platform"),
             entry("embedded", "domain json ledger"),
             entry("kafka", "domain json platform"));
 

@@ -1,4 +1,4 @@
-// Turns a FHIR resource into the text that a clinician reads. The Java package health.countersign.fhir.reading does the
+// Turns a FHIR resource into the text that a clinician reads. The Java package health.countersign.chart.reading does the
 // same for `countersign card` and the patient summary. One table of examples tests both.
 
 import { directiveDecisions } from './alert.js';

@@ -1,4 +1,4 @@
-// Lists each clinical fact once, with all of its sources. The Java package health.countersign.fhir.reconcile does the same
+// Lists each clinical fact once, with all of its sources. The Java package health.countersign.chart.reconcile does the same
 // for `countersign card` and the patient summary. One table of examples tests both.
 
 import { normalize } from '../reading/fact-identity.js';

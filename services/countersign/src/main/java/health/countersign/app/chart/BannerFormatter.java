@@ -1,17 +1,17 @@
 package health.countersign.app.chart;
 
-import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.Texts.concat;
-import static health.countersign.fhir.reading.Texts.enclosed;
-import static health.countersign.fhir.reading.Texts.firstOf;
-import static health.countersign.fhir.reading.Texts.join;
-import static health.countersign.fhir.reading.Texts.when;
+import static health.countersign.chart.reading.Texts.concat;
+import static health.countersign.chart.reading.Texts.enclosed;
+import static health.countersign.chart.reading.Texts.firstOf;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.when;
+import static health.countersign.fhir.value.FhirJson.text;
 
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.PatientFacts;
-import health.countersign.fhir.reading.PregnancyStatus;
-import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reconcile.Reconciler;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.PatientFacts;
+import health.countersign.chart.reading.PregnancyStatus;
+import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.reconcile.Reconciler;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

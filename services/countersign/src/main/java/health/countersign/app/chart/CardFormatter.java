@@ -1,15 +1,15 @@
 package health.countersign.app.chart;
 
-import static health.countersign.fhir.reading.Texts.distinct;
-import static health.countersign.fhir.reading.Texts.enclosed;
-import static health.countersign.fhir.reading.Texts.firstOf;
-import static health.countersign.fhir.reading.Texts.join;
-import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.chart.reading.Texts.distinct;
+import static health.countersign.chart.reading.Texts.enclosed;
+import static health.countersign.chart.reading.Texts.firstOf;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.texts;
 
-import health.countersign.fhir.reading.ClinicalTime;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.RecentActivity;
-import health.countersign.fhir.reconcile.Reconciler;
+import health.countersign.chart.reading.ClinicalTime;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.RecentActivity;
+import health.countersign.chart.reconcile.Reconciler;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

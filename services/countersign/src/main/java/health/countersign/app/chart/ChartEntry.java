@@ -1,17 +1,17 @@
 package health.countersign.app.chart;
 
-import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.Texts.join;
-import static health.countersign.fhir.reading.Texts.prefixed;
-import static health.countersign.fhir.reading.Texts.texts;
-import static health.countersign.fhir.reading.Texts.when;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.prefixed;
+import static health.countersign.chart.reading.Texts.texts;
+import static health.countersign.chart.reading.Texts.when;
+import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.Reading;
-import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reading.Severity;
-import health.countersign.fhir.reconcile.Line;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.Reading;
+import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.reading.Severity;
+import health.countersign.chart.reconcile.Line;
 import health.countersign.rules.resource.SecurityLabels;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package health.countersign.app.chart;
 
-import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.member.importgap.ImportGapFinder;

@@ -1,17 +1,17 @@
 package health.countersign.app.chart;
 
-import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.Texts.concat;
-import static health.countersign.fhir.reading.Texts.firstOf;
-import static health.countersign.fhir.reading.Texts.join;
-import static health.countersign.fhir.reading.Texts.texts;
-import static health.countersign.fhir.reading.Texts.when;
+import static health.countersign.chart.reading.Texts.concat;
+import static health.countersign.chart.reading.Texts.firstOf;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.texts;
+import static health.countersign.chart.reading.Texts.when;
+import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.authorization.AuthorizationFinding;
-import health.countersign.fhir.claim.ClaimIndex;
-import health.countersign.fhir.reading.ResourceReader;
+import health.countersign.accounts.authorization.AuthorizationFinding;
+import health.countersign.accounts.claim.ClaimIndex;
+import health.countersign.chart.reading.ResourceReader;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;

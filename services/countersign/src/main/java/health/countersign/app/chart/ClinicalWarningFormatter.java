@@ -1,10 +1,10 @@
 package health.countersign.app.chart;
 
-import static health.countersign.fhir.reading.FhirJson.text;
+import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import health.countersign.fhir.warning.WarningKind;
+import health.countersign.chart.warning.WarningKind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

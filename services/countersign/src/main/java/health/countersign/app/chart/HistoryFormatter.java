@@ -1,12 +1,12 @@
 package health.countersign.app.chart;
 
-import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.Texts.enclosed;
-import static health.countersign.fhir.reading.Texts.firstOf;
-import static health.countersign.fhir.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.enclosed;
+import static health.countersign.chart.reading.Texts.firstOf;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.reading.ElementFormatter;
+import health.countersign.chart.reading.ElementFormatter;
 import health.countersign.store.entry.SamePatientDecision;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

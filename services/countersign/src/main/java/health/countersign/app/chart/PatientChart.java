@@ -1,25 +1,25 @@
 package health.countersign.app.chart;
 
-import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.Texts.firstOf;
-import static health.countersign.fhir.reading.Texts.join;
-import static health.countersign.fhir.reading.Texts.prefixed;
-import static health.countersign.fhir.reading.Texts.when;
+import static health.countersign.chart.reading.Texts.firstOf;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.prefixed;
+import static health.countersign.chart.reading.Texts.when;
+import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.app.console.CommandFailure;
+import health.countersign.chart.reading.Alerts;
+import health.countersign.chart.reading.ClinicalTime;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.reconcile.Reconciler;
+import health.countersign.chart.reconcile.RecordEntry;
+import health.countersign.chart.reconcile.ResultSeries;
 import health.countersign.fhir.FhirDecimals;
-import health.countersign.fhir.reading.Alerts;
-import health.countersign.fhir.reading.ClinicalTime;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reconcile.Reconciler;
-import health.countersign.fhir.reconcile.RecordEntry;
-import health.countersign.fhir.reconcile.ResultSeries;
 import health.countersign.fhir.value.OriginalLinks;
 import java.time.Clock;
 import java.time.Instant;

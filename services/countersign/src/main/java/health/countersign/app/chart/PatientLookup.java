@@ -1,16 +1,16 @@
 package health.countersign.app.chart;
 
-import static health.countersign.fhir.reading.FhirJson.many;
-import static health.countersign.fhir.reading.FhirJson.text;
-import static health.countersign.fhir.reading.Texts.join;
-import static health.countersign.fhir.reading.Texts.prefixed;
-import static health.countersign.fhir.reading.Texts.texts;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.prefixed;
+import static health.countersign.chart.reading.Texts.texts;
+import static health.countersign.fhir.value.FhirJson.many;
+import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.app.console.CommandFailure;
-import health.countersign.fhir.reading.ClinicalTime;
-import health.countersign.fhir.reading.PatientFacts;
-import health.countersign.fhir.reading.ReadingContext;
+import health.countersign.chart.reading.ClinicalTime;
+import health.countersign.chart.reading.PatientFacts;
+import health.countersign.chart.reading.ReadingContext;
 import health.countersign.platform.operations.WallClock;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package health.countersign.app.chart;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.reading.ClinicalTime;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reconcile.ResultSeries;
+import health.countersign.chart.reading.ClinicalTime;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.reconcile.ResultSeries;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

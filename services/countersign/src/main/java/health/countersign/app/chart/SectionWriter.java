@@ -1,11 +1,11 @@
 package health.countersign.app.chart;
 
-import static health.countersign.fhir.reading.Texts.join;
-import static health.countersign.fhir.reading.Texts.prefixed;
-import static health.countersign.fhir.reading.Texts.when;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.prefixed;
+import static health.countersign.chart.reading.Texts.when;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.reconcile.Line;
+import health.countersign.chart.reconcile.Line;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;

@@ -1,6 +1,6 @@
 package health.countersign.app.chart;
 
-import health.countersign.fhir.reading.BidiText;
+import health.countersign.fhir.value.BidiText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -2,7 +2,7 @@ package health.countersign.app.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.fhir.reading.BidiText;
+import health.countersign.fhir.value.BidiText;
 import org.junit.jupiter.api.Test;
 
 class TwoColumnLayoutTest {

@@ -2,7 +2,7 @@ package health.countersign.app.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.fhir.reading.BidiText;
+import health.countersign.fhir.value.BidiText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package health.countersign.gateway.delivery;
 
-import health.countersign.fhir.warning.WarningKind;
+import health.countersign.chart.warning.WarningKind;
 import health.countersign.gateway.journal.MessageWarning;
 
 /** The fixed notes that stand for a message's clinical warnings in the journal and in lists. */

@@ -1,7 +1,7 @@
 package health.countersign.gateway.delivery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.warning.WarningIssues;
+import health.countersign.chart.warning.WarningIssues;
 import health.countersign.gateway.journal.MessageWarning;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package health.countersign.gateway.subscription;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.authorization.AuthorizationResources;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.authorization.AuthorizationResources;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.gateway.commit.VersionReader;
 import health.countersign.gateway.delivery.FhirServer;

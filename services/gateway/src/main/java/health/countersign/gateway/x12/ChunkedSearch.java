@@ -1,7 +1,7 @@
 package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.claim.ClaimIndex;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;

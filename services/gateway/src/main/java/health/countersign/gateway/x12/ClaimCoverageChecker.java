@@ -1,8 +1,8 @@
 package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.claim.CoverageEligibility;
-import health.countersign.fhir.claim.X12Extension;
+import health.countersign.accounts.claim.CoverageEligibility;
+import health.countersign.accounts.claim.X12Extension;
 import health.countersign.gateway.x12.syntax.X12Exception;
 import java.util.List;
 import java.util.Optional;

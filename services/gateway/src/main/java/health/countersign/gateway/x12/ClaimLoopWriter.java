@@ -3,9 +3,9 @@ package health.countersign.gateway.x12;
 import static health.countersign.gateway.x12.ElementParser.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.claim.Adjustment;
-import health.countersign.fhir.claim.Settlement;
-import health.countersign.fhir.claim.X12Extension;
+import health.countersign.accounts.claim.Adjustment;
+import health.countersign.accounts.claim.Settlement;
+import health.countersign.accounts.claim.X12Extension;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;
 import java.math.BigDecimal;

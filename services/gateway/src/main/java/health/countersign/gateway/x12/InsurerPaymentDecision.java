@@ -1,9 +1,9 @@
 package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.claim.ClaimDecision;
-import health.countersign.fhir.claim.ClaimResponseReader;
-import health.countersign.fhir.claim.Payer;
+import health.countersign.accounts.claim.ClaimDecision;
+import health.countersign.accounts.claim.ClaimResponseReader;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;

@@ -2,10 +2,10 @@ package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.account.AccountBook;
-import health.countersign.fhir.account.ClaimSummary;
-import health.countersign.fhir.claim.ClaimIndex;
-import health.countersign.fhir.claim.ClaimState;
+import health.countersign.accounts.account.AccountBook;
+import health.countersign.accounts.account.ClaimSummary;
+import health.countersign.accounts.claim.ClaimIndex;
+import health.countersign.accounts.claim.ClaimState;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;

@@ -2,7 +2,7 @@ package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.accounts.claim.ClaimResponseReader;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;

@@ -2,7 +2,7 @@ package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.claim.X12Extension;
+import health.countersign.accounts.claim.X12Extension;
 import health.countersign.gateway.x12.syntax.Delimiters;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;

@@ -1,6 +1,6 @@
 package health.countersign.gateway.x12;
 
-import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.accounts.claim.ClaimResponseReader;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;

@@ -2,7 +2,7 @@ package health.countersign.gateway.x12;
 
 import static health.countersign.gateway.x12.ElementParser.format;
 
-import health.countersign.fhir.claim.Payer;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;
 import java.math.BigDecimal;

@@ -1,6 +1,6 @@
 package health.countersign.gateway.x12;
 
-import health.countersign.fhir.claim.Payer;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.gateway.x12.syntax.AsciiTransliterator;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;

@@ -2,9 +2,9 @@ package health.countersign.gateway.x12;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.chart.reading.PreferredName;
 import health.countersign.fhir.identity.IdentityDecision;
 import health.countersign.fhir.identity.PatientIdentityComparator;
-import health.countersign.fhir.reading.PreferredName;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.x12.syntax.Segment;
 import health.countersign.platform.operations.WallClock;

@@ -18,10 +18,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.reading.Alerts;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reading.ResourceReader;
+import health.countersign.chart.reading.Alerts;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reading.ResourceReader;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.write.Uncertainty;

@@ -3,10 +3,10 @@ package health.countersign.gateway.cda;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.Reading;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reading.ResourceReader;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.Reading;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reading.ResourceReader;
 import health.countersign.gateway.write.ResourceUpdate;
 import health.countersign.processes.SampleDataLocator;
 import java.io.ByteArrayOutputStream;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reconcile.Line;
-import health.countersign.fhir.reconcile.Reconciler;
-import health.countersign.fhir.reconcile.RecordEntry;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reconcile.Line;
+import health.countersign.chart.reconcile.Reconciler;
+import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.gateway.write.UpdateBundleBuilder;
 import health.countersign.processes.SampleDataLocator;
 import java.io.IOException;

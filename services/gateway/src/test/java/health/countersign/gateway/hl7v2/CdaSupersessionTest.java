@@ -14,10 +14,10 @@ import static health.countersign.gateway.cda.ExampleDocuments.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.Reading;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reading.ResourceReader;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.Reading;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reading.ResourceReader;
 import health.countersign.gateway.write.UpdateBundleBuilder;
 import java.time.Clock;
 import java.time.Instant;

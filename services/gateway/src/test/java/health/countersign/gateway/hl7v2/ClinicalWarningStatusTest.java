@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.warning.ClinicalWarning;
-import health.countersign.fhir.warning.Level;
-import health.countersign.fhir.warning.WarningIssues;
-import health.countersign.fhir.warning.WarningKind;
+import health.countersign.chart.warning.ClinicalWarning;
+import health.countersign.chart.warning.Level;
+import health.countersign.chart.warning.WarningIssues;
+import health.countersign.chart.warning.WarningKind;
 import health.countersign.gateway.delivery.ClinicalWarningNote;
 import java.io.IOException;
 import java.net.http.HttpResponse;

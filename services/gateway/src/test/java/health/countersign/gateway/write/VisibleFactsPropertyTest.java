@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reading.Severity;
-import health.countersign.fhir.reconcile.Reconciler;
-import health.countersign.fhir.reconcile.RecordEntry;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.reading.Severity;
+import health.countersign.chart.reconcile.Reconciler;
+import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.gateway.hl7v2.map.Hl7ToFhirTranslation;
 import health.countersign.gateway.hl7v2.map.SenderDefaults;
 import health.countersign.gateway.hl7v2.wire.Hl7Message;

@@ -3,9 +3,9 @@ package health.countersign.gateway.x12;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.claim.Adjustment;
-import health.countersign.fhir.claim.ClaimResponseReader;
-import health.countersign.fhir.claim.Settlement;
+import health.countersign.accounts.claim.Adjustment;
+import health.countersign.accounts.claim.ClaimResponseReader;
+import health.countersign.accounts.claim.Settlement;
 import health.countersign.gateway.journal.UndeliveredReason;
 import java.math.BigDecimal;
 import java.util.List;

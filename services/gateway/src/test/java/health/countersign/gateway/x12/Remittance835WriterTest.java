@@ -3,7 +3,7 @@ package health.countersign.gateway.x12;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.account.ClaimSummary;
+import health.countersign.accounts.account.ClaimSummary;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.x12.syntax.ContentIdGenerator;
 import health.countersign.gateway.x12.syntax.Segment;

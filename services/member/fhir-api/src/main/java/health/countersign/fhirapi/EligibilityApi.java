@@ -2,8 +2,8 @@ package health.countersign.fhirapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.accounts.claim.EligibilityResponseBuilder;
 import health.countersign.fhir.StructureValidator;
-import health.countersign.fhir.claim.EligibilityResponseBuilder;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.response.OperationOutcomeIssue;

@@ -1,7 +1,7 @@
 package health.countersign.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.authorization.AuthorizationEntry;
+import health.countersign.accounts.authorization.AuthorizationEntry;
 import java.time.Instant;
 import java.util.Set;
 

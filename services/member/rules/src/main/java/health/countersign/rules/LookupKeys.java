@@ -3,7 +3,7 @@ package health.countersign.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.authorization.AuthorizationResources;
+import health.countersign.accounts.authorization.AuthorizationResources;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Identifier;

@@ -1,7 +1,7 @@
 package health.countersign.rules;
 
+import health.countersign.accounts.authorization.DeadlinePolicy;
 import health.countersign.domain.ReviewFinding;
-import health.countersign.fhir.authorization.DeadlinePolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

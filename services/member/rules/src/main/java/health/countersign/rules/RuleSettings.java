@@ -1,6 +1,6 @@
 package health.countersign.rules;
 
-import health.countersign.fhir.authorization.DeadlinePolicy;
+import health.countersign.accounts.authorization.DeadlinePolicy;
 import health.countersign.rules.resource.ResourceSectionTable;
 import java.math.BigDecimal;
 import java.time.DateTimeException;

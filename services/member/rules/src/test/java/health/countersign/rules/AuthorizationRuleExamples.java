@@ -3,9 +3,9 @@ package health.countersign.rules;
 import static health.countersign.rules.RuleExamplesTest.withBadValue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.authorization.AuthorizationResources;
-import health.countersign.fhir.authorization.DeadlineExtension;
-import health.countersign.fhir.authorization.PasExtension;
+import health.countersign.accounts.authorization.AuthorizationResources;
+import health.countersign.accounts.authorization.DeadlineExtension;
+import health.countersign.accounts.authorization.PasExtension;
 import health.countersign.rules.RuleExamplesTest.Example;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.accounts.claim.X12Extension;
 import health.countersign.domain.ReviewFinding;
-import health.countersign.fhir.claim.X12Extension;
 import health.countersign.rules.resource.DisclosedEntryFields;
 import health.countersign.rules.rule.SharedRuleCatalog;
 import health.countersign.rules.rule.UniquenessKeyBuilder;

@@ -2,11 +2,11 @@ package health.countersign.rules;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.accounts.account.PostingType;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
-import health.countersign.fhir.account.PostingType;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.rule.SharedRuleCatalog;
 import health.countersign.rules.rule.UniquenessKeyBuilder;

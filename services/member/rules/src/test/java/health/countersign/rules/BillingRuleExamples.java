@@ -5,8 +5,8 @@ import static health.countersign.rules.RuleExamplesTest.withBadValue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.account.PostingType;
-import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.accounts.account.PostingType;
+import health.countersign.accounts.claim.ClaimResponseReader;
 import health.countersign.rules.RuleExamplesTest.Example;
 import java.math.BigDecimal;
 import java.util.List;

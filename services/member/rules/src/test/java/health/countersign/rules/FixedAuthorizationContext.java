@@ -1,6 +1,6 @@
 package health.countersign.rules;
 
-import health.countersign.fhir.authorization.AuthorizationResources;
+import health.countersign.accounts.authorization.AuthorizationResources;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;

@@ -9,7 +9,7 @@ import static health.countersign.rules.BillingFixture.usd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.account.PostingType;
+import health.countersign.accounts.account.PostingType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import static health.countersign.rules.BillingFixture.response;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.accounts.claim.ClaimResponseReader;
 import org.junit.jupiter.api.Test;
 
 /** Tests the review of several responses to one claim of 290, whose items charge 200, 45 and 45. */

@@ -6,7 +6,7 @@ import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.fhir.warning.WarningIssues;
+import health.countersign.chart.warning.WarningIssues;
 import health.countersign.rules.resource.SecurityLabels;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

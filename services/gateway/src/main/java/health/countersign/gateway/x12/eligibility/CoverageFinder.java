@@ -2,7 +2,7 @@ package health.countersign.gateway.x12.eligibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.claim.CoverageEligibility;
+import health.countersign.accounts.claim.CoverageEligibility;
 import health.countersign.fhir.identity.IdentityDecision;
 import health.countersign.fhir.identity.IdentityReason;
 import health.countersign.fhir.identity.PatientIdentityComparator;

@@ -1,7 +1,7 @@
 package health.countersign.gateway.x12.eligibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.claim.CoverageEligibility;
+import health.countersign.accounts.claim.CoverageEligibility;
 import health.countersign.gateway.x12.CoverageMatcher;
 import health.countersign.gateway.x12.ElementParser;
 import health.countersign.gateway.x12.TextLimiter;

@@ -6,8 +6,8 @@ import static health.countersign.gateway.x12.payer.MappingGaps.code;
 import static health.countersign.gateway.x12.payer.MappingGaps.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.claim.AuthorizationNumbers;
-import health.countersign.fhir.claim.Payer;
+import health.countersign.accounts.claim.AuthorizationNumbers;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.gateway.x12.Claim837Mapper;
 import health.countersign.gateway.x12.syntax.Delimiters;
 import health.countersign.gateway.x12.syntax.Envelope.Kind;

@@ -2,7 +2,7 @@ package health.countersign.gateway.x12.payer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.claim.AuthorizationNumbers;
+import health.countersign.accounts.claim.AuthorizationNumbers;
 import health.countersign.gateway.x12.Claim837Mapper;
 import health.countersign.gateway.x12.ElementParser;
 import health.countersign.gateway.x12.Parsed837Claim;

@@ -2,7 +2,7 @@ package health.countersign.gateway.x12.payer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import health.countersign.fhir.claim.Payer;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.platform.SequentialFutures;
 import io.vertx.core.Future;

@@ -6,7 +6,7 @@ import static health.countersign.gateway.x12.payer.MappingGaps.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import health.countersign.fhir.claim.Payer;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.gateway.x12.Claim837Mapper;
 import health.countersign.gateway.x12.CoverageMatcher;
 import health.countersign.gateway.x12.X12Patient;

@@ -2,8 +2,8 @@ package health.countersign.gateway.x12.payer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.accounts.claim.ClaimState;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.claim.ClaimState;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.UnavailableException;
 import health.countersign.gateway.x12.ClaimWriter;

@@ -1,6 +1,6 @@
 package health.countersign.gateway.x12.payer;
 
-import health.countersign.fhir.claim.ClaimState;
+import health.countersign.accounts.claim.ClaimState;
 import health.countersign.gateway.x12.Claim837Mapper;
 import health.countersign.gateway.x12.PatientClaimHistory;
 import health.countersign.gateway.x12.TextLimiter;

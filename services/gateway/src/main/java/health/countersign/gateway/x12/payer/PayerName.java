@@ -1,6 +1,6 @@
 package health.countersign.gateway.x12.payer;
 
-import health.countersign.fhir.claim.Payer;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.fhir.identity.PersonName;
 import health.countersign.gateway.x12.syntax.Loop;
 import java.util.List;

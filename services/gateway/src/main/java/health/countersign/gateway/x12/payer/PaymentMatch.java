@@ -1,8 +1,8 @@
 package health.countersign.gateway.x12.payer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.claim.ClaimDecision;
-import health.countersign.fhir.claim.DecisionPrecedence;
+import health.countersign.accounts.claim.ClaimDecision;
+import health.countersign.accounts.claim.DecisionPrecedence;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package health.countersign.gateway.x12.payer;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import health.countersign.fhir.claim.Adjustment;
-import health.countersign.fhir.claim.DecisionPrecedence;
-import health.countersign.fhir.claim.Settlement;
+import health.countersign.accounts.claim.Adjustment;
+import health.countersign.accounts.claim.DecisionPrecedence;
+import health.countersign.accounts.claim.Settlement;
 import health.countersign.gateway.x12.AdjudicationMapper;
 import health.countersign.gateway.x12.ElementParser;
 import health.countersign.gateway.x12.ProviderAdjustmentWriter;

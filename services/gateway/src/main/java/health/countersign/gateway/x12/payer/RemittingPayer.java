@@ -3,7 +3,7 @@ package health.countersign.gateway.x12.payer;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.claim.Payer;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.gateway.x12.Claim837Mapper;
 import health.countersign.gateway.x12.PayerSegments;
 import java.util.ArrayList;

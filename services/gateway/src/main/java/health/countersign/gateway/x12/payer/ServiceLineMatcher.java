@@ -1,7 +1,7 @@
 package health.countersign.gateway.x12.payer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.claim.ClaimCharge;
+import health.countersign.accounts.claim.ClaimCharge;
 import health.countersign.gateway.x12.ElementParser;
 import health.countersign.gateway.x12.syntax.Loop;
 import health.countersign.gateway.x12.syntax.Segment;

@@ -14,10 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.accounts.account.ClaimSummary;
+import health.countersign.accounts.claim.ClaimState;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.fhir.StructureValidator;
-import health.countersign.fhir.account.ClaimSummary;
-import health.countersign.fhir.claim.ClaimState;
-import health.countersign.fhir.claim.Payer;
 import health.countersign.gateway.x12.ExampleClaimFiles;
 import health.countersign.gateway.x12.PatientClaimHistory;
 import health.countersign.gateway.x12.syntax.X12Exception;

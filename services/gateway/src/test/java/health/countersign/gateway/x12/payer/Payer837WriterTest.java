@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.claim.AuthorizationNumbers;
+import health.countersign.accounts.claim.AuthorizationNumbers;
 import health.countersign.gateway.x12.ClaimWriter;
 import health.countersign.gateway.x12.ExampleClaimFiles;
 import health.countersign.gateway.x12.Parsed837Claim;

@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.accounts.claim.ClaimResponseReader;
 import health.countersign.fhir.StructureValidator;
-import health.countersign.fhir.claim.ClaimResponseReader;
 import health.countersign.gateway.journal.MessageWarning;
 import health.countersign.gateway.journal.ParsedIncomingMessage;
 import health.countersign.gateway.x12.ElementParser;

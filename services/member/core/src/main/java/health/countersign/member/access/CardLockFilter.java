@@ -1,7 +1,7 @@
 package health.countersign.member.access;
 
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CommittedEntryFinder;

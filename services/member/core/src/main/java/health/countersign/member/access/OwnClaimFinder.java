@@ -1,12 +1,12 @@
 package health.countersign.member.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.account.AccountBook;
+import health.countersign.accounts.account.ClaimSummary;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.account.AccountBook;
-import health.countersign.fhir.account.ClaimSummary;
-import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.member.card.ClaimKeeperFinder;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.store.entry.CurrentResourceVersion;

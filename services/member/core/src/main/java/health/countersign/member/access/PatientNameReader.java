@@ -1,8 +1,8 @@
 package health.countersign.member.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.PreferredName;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.reading.PreferredName;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package health.countersign.member.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.claim.AdjustmentReferenceRedactor;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
-import health.countersign.fhir.claim.AdjustmentReferenceRedactor;
 import health.countersign.fhir.search.IndexedSearchValues;
 import health.countersign.member.card.EvidenceEntryCodec;
 import health.countersign.platform.auth.Caller;

@@ -1,12 +1,12 @@
 package health.countersign.member.card;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.claim.Payer;
+import health.countersign.accounts.claim.X12Extension;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.claim.Payer;
-import health.countersign.fhir.claim.X12Extension;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.resource.FhirJsonCodec;

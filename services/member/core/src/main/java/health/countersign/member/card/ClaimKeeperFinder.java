@@ -1,11 +1,11 @@
 package health.countersign.member.card;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.RestrictedAudience;
-import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.resource.MemberReferenceResolver;

@@ -1,10 +1,10 @@
 package health.countersign.member.card;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
-import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ReviewerCardView;

@@ -1,6 +1,7 @@
 package health.countersign.member.card;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.authorization.AuthorizationResources;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Confidentiality;
@@ -12,7 +13,6 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.fhir.authorization.AuthorizationResources;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.MemberReferenceResolver;

@@ -1,13 +1,13 @@
 package health.countersign.member.card;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
-import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.resource.ResourceSectionTable;

@@ -1,7 +1,7 @@
 package health.countersign.member.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.claim.ClaimIndex;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.claim.ClaimPayerResolver;
 import health.countersign.member.identity.LocalMember;

@@ -1,7 +1,7 @@
 package health.countersign.member.claim;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.authorization.AuthorizationFinding;
+import health.countersign.accounts.authorization.AuthorizationFinding;
 import java.util.Locale;
 
 /** The lists of prior authorizations. An authorization can be on several lists. */

@@ -1,12 +1,12 @@
 package health.countersign.member.claim;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.account.ClaimSummary;
+import health.countersign.accounts.account.Debtor;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
-import health.countersign.fhir.account.ClaimSummary;
-import health.countersign.fhir.account.Debtor;
 import health.countersign.member.access.PrivacyNotice;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.PayerAudience;

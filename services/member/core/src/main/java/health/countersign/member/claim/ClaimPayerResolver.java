@@ -1,15 +1,15 @@
 package health.countersign.member.claim;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.claim.ClaimIndex;
+import health.countersign.accounts.claim.Payer;
+import health.countersign.accounts.claim.X12Extension;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.RestrictedAudience;
-import health.countersign.fhir.claim.ClaimIndex;
-import health.countersign.fhir.claim.Payer;
-import health.countersign.fhir.claim.X12Extension;
 import health.countersign.member.card.AddressedMemberFinder;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;

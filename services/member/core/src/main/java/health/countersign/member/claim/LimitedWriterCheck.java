@@ -1,6 +1,9 @@
 package health.countersign.member.claim;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.account.PostingType;
+import health.countersign.accounts.claim.ClaimIndex;
+import health.countersign.accounts.claim.ClaimState;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
@@ -9,9 +12,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.fhir.account.PostingType;
-import health.countersign.fhir.claim.ClaimIndex;
-import health.countersign.fhir.claim.ClaimState;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.CardEntry;

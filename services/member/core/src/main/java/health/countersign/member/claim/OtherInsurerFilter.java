@@ -1,8 +1,8 @@
 package health.countersign.member.claim;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.member.card.BillingEntryLoader;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.identity.LocalMember;

@@ -1,14 +1,14 @@
 package health.countersign.member.claim;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.authorization.Authorization;
+import health.countersign.accounts.authorization.AuthorizationBook;
+import health.countersign.accounts.authorization.AuthorizationEntry;
+import health.countersign.accounts.authorization.AuthorizationResources;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
-import health.countersign.fhir.authorization.Authorization;
-import health.countersign.fhir.authorization.AuthorizationBook;
-import health.countersign.fhir.authorization.AuthorizationEntry;
-import health.countersign.fhir.authorization.AuthorizationResources;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.BillingEntryLoader;
 import health.countersign.member.identity.LocalMember;

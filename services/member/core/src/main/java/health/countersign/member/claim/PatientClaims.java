@@ -1,11 +1,11 @@
 package health.countersign.member.claim;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.account.AccountBook;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Section;
-import health.countersign.fhir.account.AccountBook;
-import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.BillingEntryLoader;

@@ -1,8 +1,8 @@
 package health.countersign.member.claim;
 
-import health.countersign.fhir.account.ClaimSummary;
-import health.countersign.fhir.account.Debtor;
-import health.countersign.fhir.claim.ClaimState;
+import health.countersign.accounts.account.ClaimSummary;
+import health.countersign.accounts.account.Debtor;
+import health.countersign.accounts.claim.ClaimState;
 import java.util.Locale;
 
 /** The lists of claims that need a billing office's or an insurer's attention. A claim can be on several lists. */

@@ -1,5 +1,6 @@
 package health.countersign.member.claim;
 
+import health.countersign.accounts.authorization.AuthorizationEntry;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
@@ -9,7 +10,6 @@ import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewScope;
 import health.countersign.domain.TouchKey;
-import health.countersign.fhir.authorization.AuthorizationEntry;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.EntryOrigin;

@@ -1,5 +1,6 @@
 package health.countersign.member.identity;
 
+import health.countersign.accounts.authorization.DeadlinePolicy;
 import health.countersign.consortium.keys.KeyRing;
 import health.countersign.consortium.keys.OnlinePrivateKeys;
 import health.countersign.domain.CardId;
@@ -19,7 +20,6 @@ import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
 import health.countersign.domain.SignatureVerifier;
 import health.countersign.domain.Wrap;
-import health.countersign.fhir.authorization.DeadlinePolicy;
 import health.countersign.ledger.CachingSignatureVerifier;
 import health.countersign.ledger.EpochRegistry;
 import health.countersign.ledger.EpochTransactionRules;

@@ -1,11 +1,11 @@
 package health.countersign.member.repeat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.FactMentionFinder;
+import health.countersign.chart.reading.StatedFact;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Confidentiality;
-import health.countersign.fhir.reading.FactMentionFinder;
-import health.countersign.fhir.reading.FhirJson;
-import health.countersign.fhir.reading.StatedFact;
+import health.countersign.fhir.value.FhirJson;
 import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;

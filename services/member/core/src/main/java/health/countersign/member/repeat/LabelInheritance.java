@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Confidentiality;
-import health.countersign.fhir.reading.FhirJson;
+import health.countersign.fhir.value.FhirJson;
 import health.countersign.fhir.value.OriginalLinks;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ProblemException;

@@ -1,11 +1,11 @@
 package health.countersign.member.repeat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.FactMentionFinder;
+import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.reading.StatedFact;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Confidentiality;
-import health.countersign.fhir.reading.FactMentionFinder;
-import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reading.StatedFact;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.util.ArrayList;

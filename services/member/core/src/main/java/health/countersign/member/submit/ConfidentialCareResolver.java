@@ -1,15 +1,15 @@
 package health.countersign.member.submit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.authorization.AuthorizationResources;
+import health.countersign.accounts.claim.AuthorizationNumbers;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
-import health.countersign.fhir.authorization.AuthorizationResources;
-import health.countersign.fhir.claim.AuthorizationNumbers;
-import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;

@@ -1,6 +1,7 @@
 package health.countersign.member.submit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
@@ -8,7 +9,6 @@ import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
-import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.member.card.PayerAudience;

@@ -3,13 +3,13 @@ package health.countersign.member.restriction;
 import static health.countersign.member.InMemoryConsortium.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.accounts.authorization.PasExtension;
 import health.countersign.domain.ChangeRef;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
-import health.countersign.fhir.authorization.PasExtension;
 import health.countersign.member.claim.SignedVersion;
 import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.rules.EntryOrigin;

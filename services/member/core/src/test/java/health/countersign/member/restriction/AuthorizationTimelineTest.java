@@ -3,10 +3,10 @@ package health.countersign.member.restriction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.authorization.PasExtension;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Section;
-import health.countersign.fhir.authorization.PasExtension;
 import health.countersign.member.claim.AuthorizationStatistics;
 import health.countersign.member.erasure.ErasureFixture;
 import health.countersign.store.proposal.ReviewResponseTable;

@@ -3,8 +3,8 @@ package health.countersign.member.restriction;
 import static health.countersign.member.restriction.RestrictionFixtures.labeled;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.accounts.claim.X12Extension;
 import health.countersign.domain.Digest;
-import health.countersign.fhir.claim.X12Extension;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

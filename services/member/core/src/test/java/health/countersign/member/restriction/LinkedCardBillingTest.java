@@ -2,8 +2,8 @@ package health.countersign.member.restriction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.accounts.account.PostingType;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.account.PostingType;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.link.SamePatientDecisionPlanner;
 import health.countersign.store.content.Content;

@@ -3,6 +3,7 @@ package health.countersign.member.restriction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.accounts.account.PostingType;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.DisclosableField;
@@ -10,7 +11,6 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ResolvedPolicy;
-import health.countersign.fhir.account.PostingType;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.access.ResourceAccessPolicy;

@@ -3,10 +3,10 @@ package health.countersign.member.restriction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.accounts.claim.X12Extension;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Organization;
 import health.countersign.domain.Role;
-import health.countersign.fhir.claim.X12Extension;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.submit.Submission;
 import health.countersign.store.content.Content;

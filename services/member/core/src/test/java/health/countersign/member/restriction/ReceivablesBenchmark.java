@@ -2,10 +2,10 @@ package health.countersign.member.restriction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.accounts.account.AccountBook;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.account.AccountBook;
-import health.countersign.fhir.claim.ClaimIndex;
 import health.countersign.member.claim.BillingReport;
 import health.countersign.member.claim.PatientClaims;
 import health.countersign.member.claim.ReceivableList;

@@ -1,11 +1,11 @@
 package health.countersign.fhirapi.cds;
 
-import health.countersign.fhir.reading.Alerts;
-import health.countersign.fhir.reading.ClinicalTime;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.PregnancyStatus;
-import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reconcile.RecordEntry;
+import health.countersign.chart.reading.Alerts;
+import health.countersign.chart.reading.ClinicalTime;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.PregnancyStatus;
+import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.fhirapi.warning.RecordChecker;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.util.List;

@@ -2,7 +2,7 @@ package health.countersign.fhirapi.cds;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.warning.Level;
+import health.countersign.chart.warning.Level;
 import java.util.Optional;
 import java.util.UUID;
 

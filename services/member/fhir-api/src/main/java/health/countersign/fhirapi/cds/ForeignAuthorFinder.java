@@ -1,6 +1,6 @@
 package health.countersign.fhirapi.cds;
 
-import health.countersign.fhir.reconcile.RecordEntry;
+import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.fhirapi.warning.RecordChecker;
 import java.util.HashMap;
 import java.util.HashSet;

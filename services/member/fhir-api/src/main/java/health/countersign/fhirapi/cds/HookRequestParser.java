@@ -2,7 +2,7 @@ package health.countersign.fhirapi.cds;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.warning.WarningEvaluator;
+import health.countersign.chart.warning.WarningEvaluator;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import java.util.HashMap;

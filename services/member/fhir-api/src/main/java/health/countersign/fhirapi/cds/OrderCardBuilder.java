@@ -2,12 +2,12 @@ package health.countersign.fhirapi.cds;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reconcile.RecordEntry;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reconcile.RecordEntry;
+import health.countersign.chart.warning.ClinicalWarning;
+import health.countersign.chart.warning.Evidence;
+import health.countersign.chart.warning.WarningKind;
 import health.countersign.fhir.value.ConfidentialityCodes;
-import health.countersign.fhir.warning.ClinicalWarning;
-import health.countersign.fhir.warning.Evidence;
-import health.countersign.fhir.warning.WarningKind;
 import health.countersign.fhirapi.warning.RecordChecker;
 import health.countersign.fhirapi.warning.WarningService;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package health.countersign.fhirapi.cds;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.reconcile.RecordEntry;
+import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.fhirapi.warning.RecordChecker;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.util.HashMap;

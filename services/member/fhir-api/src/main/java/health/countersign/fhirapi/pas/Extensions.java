@@ -2,7 +2,7 @@ package health.countersign.fhirapi.pas;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.reading.FhirJson;
+import health.countersign.fhir.value.FhirJson;
 import java.util.stream.Stream;
 
 /** Reads and adds the extensions of a FHIR element. */

@@ -1,10 +1,10 @@
 package health.countersign.fhirapi.pas;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.authorization.Authorization;
-import health.countersign.fhir.authorization.AuthorizationEntry;
-import health.countersign.fhir.authorization.PasExtension;
-import health.countersign.fhir.reading.FhirJson;
+import health.countersign.accounts.authorization.Authorization;
+import health.countersign.accounts.authorization.AuthorizationEntry;
+import health.countersign.accounts.authorization.PasExtension;
+import health.countersign.fhir.value.FhirJson;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.platform.http.Problems;

@@ -1,11 +1,11 @@
 package health.countersign.fhirapi.pas;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.authorization.AuthorizationResources;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
-import health.countersign.fhir.authorization.AuthorizationResources;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.member.reviewer.ResubmittableProposalDetector;

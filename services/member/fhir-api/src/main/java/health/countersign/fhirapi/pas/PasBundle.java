@@ -2,8 +2,8 @@ package health.countersign.fhirapi.pas;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.domain.MalformedException;
-import health.countersign.fhir.claim.Payer;
 import health.countersign.member.submit.RawJsonSplitter;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJsonCodec;

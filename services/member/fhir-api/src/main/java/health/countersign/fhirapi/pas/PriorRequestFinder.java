@@ -1,7 +1,7 @@
 package health.countersign.fhirapi.pas;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.authorization.AuthorizationResources;
+import health.countersign.accounts.authorization.AuthorizationResources;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;

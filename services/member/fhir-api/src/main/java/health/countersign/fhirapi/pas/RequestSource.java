@@ -2,7 +2,7 @@ package health.countersign.fhirapi.pas;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.reading.FhirJson;
+import health.countersign.fhir.value.FhirJson;
 import java.net.URL;
 import java.util.List;
 import java.util.function.Function;

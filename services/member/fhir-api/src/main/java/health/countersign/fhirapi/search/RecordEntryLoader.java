@@ -1,11 +1,11 @@
 package health.countersign.fhirapi.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reconcile.RecordEntry;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.member.access.EntryAuthorFinder;
 import health.countersign.store.entry.CurrentResourceVersion;

@@ -2,7 +2,7 @@ package health.countersign.fhirapi.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.reading.ReadingContext;
+import health.countersign.chart.reading.ReadingContext;
 import health.countersign.member.link.IdentityWarning;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.time.Instant;

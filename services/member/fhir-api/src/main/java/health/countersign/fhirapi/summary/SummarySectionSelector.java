@@ -1,16 +1,16 @@
 package health.countersign.fhirapi.summary;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.Alerts;
+import health.countersign.chart.reading.ClinicalTime;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.Reading;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.reconcile.Line;
+import health.countersign.chart.reconcile.Reconciler;
+import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhir.reading.Alerts;
-import health.countersign.fhir.reading.ClinicalTime;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.Reading;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reading.ResourceReader;
-import health.countersign.fhir.reconcile.Line;
-import health.countersign.fhir.reconcile.Reconciler;
-import health.countersign.fhir.reconcile.RecordEntry;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.fhirapi.search.RecordEntryLoader;
 import health.countersign.store.entry.CurrentResourceVersion;

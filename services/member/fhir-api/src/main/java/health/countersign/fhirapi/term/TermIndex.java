@@ -1,6 +1,6 @@
 package health.countersign.fhirapi.term;
 
-import health.countersign.fhir.reading.CodedTerm;
+import health.countersign.chart.reading.CodedTerm;
 import health.countersign.platform.auth.Caller;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.entry.ResourceRepository;

@@ -1,8 +1,8 @@
 package health.countersign.fhirapi.term;
 
+import health.countersign.chart.reading.CodedTerm;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
-import health.countersign.fhir.reading.CodedTerm;
 import health.countersign.fhir.search.SearchValueSyntax;
 import health.countersign.platform.auth.Caller;
 import health.countersign.store.entry.CurrentResourceVersion;

@@ -1,6 +1,6 @@
 package health.countersign.fhirapi.term;
 
-import health.countersign.fhir.reading.CodedTerm;
+import health.countersign.chart.reading.CodedTerm;
 import health.countersign.fhir.search.SearchValueSyntax;
 import health.countersign.platform.http.Problems;
 import java.util.List;

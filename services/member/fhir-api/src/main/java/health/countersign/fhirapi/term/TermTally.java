@@ -1,7 +1,7 @@
 package health.countersign.fhirapi.term;
 
+import health.countersign.chart.reading.CodedTerm;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.reading.CodedTerm;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import java.util.Collections;

@@ -2,11 +2,11 @@ package health.countersign.fhirapi.term;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import health.countersign.chart.reading.CodedTerm;
+import health.countersign.chart.reading.ResourceReader;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.reading.CodedTerm;
-import health.countersign.fhir.reading.FhirJson;
-import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.fhir.value.FhirJson;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.auth.Caller;

@@ -1,8 +1,8 @@
 package health.countersign.fhirapi.term;
 
+import health.countersign.chart.reading.CodedTerm;
 import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.fhir.reading.CodedTerm;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;

@@ -1,9 +1,9 @@
 package health.countersign.fhirapi.warning;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.warning.ClinicalWarning;
+import health.countersign.chart.warning.WarningEvaluator;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.warning.ClinicalWarning;
-import health.countersign.fhir.warning.WarningEvaluator;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;

@@ -3,7 +3,7 @@ package health.countersign.fhirapi.warning;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.warning.ClinicalWarning;
+import health.countersign.chart.warning.ClinicalWarning;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.util.List;
 import java.util.Map;

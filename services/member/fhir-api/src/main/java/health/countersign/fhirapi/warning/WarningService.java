@@ -1,14 +1,14 @@
 package health.countersign.fhirapi.warning;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reconcile.Reconciler;
+import health.countersign.chart.reconcile.RecordEntry;
+import health.countersign.chart.warning.ClinicalWarning;
+import health.countersign.chart.warning.Draft;
+import health.countersign.chart.warning.SubstanceCatalog;
+import health.countersign.chart.warning.WarningEvaluator;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reconcile.Reconciler;
-import health.countersign.fhir.reconcile.RecordEntry;
-import health.countersign.fhir.warning.ClinicalWarning;
-import health.countersign.fhir.warning.Draft;
-import health.countersign.fhir.warning.SubstanceCatalog;
-import health.countersign.fhir.warning.WarningEvaluator;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
 import health.countersign.member.access.ResourceAccessPolicy;

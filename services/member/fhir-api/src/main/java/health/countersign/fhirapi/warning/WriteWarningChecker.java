@@ -1,11 +1,11 @@
 package health.countersign.fhirapi.warning;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.warning.ClinicalWarning;
+import health.countersign.chart.warning.Level;
+import health.countersign.chart.warning.WarningKind;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.value.ConfidentialityCodes;
-import health.countersign.fhir.warning.ClinicalWarning;
-import health.countersign.fhir.warning.Level;
-import health.countersign.fhir.warning.WarningKind;
 import health.countersign.fhirapi.plan.BundleRequest;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.audit.AccessAuditor;

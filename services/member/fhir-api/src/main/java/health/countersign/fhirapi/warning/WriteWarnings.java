@@ -2,9 +2,9 @@ package health.countersign.fhirapi.warning;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.chart.warning.ClinicalWarning;
+import health.countersign.chart.warning.WarningIssues;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.warning.ClinicalWarning;
-import health.countersign.fhir.warning.WarningIssues;
 import health.countersign.member.label.LabelNotice;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.store.entry.CurrentResourceVersion;

@@ -1,13 +1,13 @@
 package health.countersign.fhirapi.warning;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.ClinicalTime;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.warning.WarningEvaluator;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.reading.ClinicalTime;
-import health.countersign.fhir.reading.Group;
-import health.countersign.fhir.reading.ReadingContext;
-import health.countersign.fhir.reading.ResourceReader;
 import health.countersign.fhir.value.ConfidentialityCodes;
-import health.countersign.fhir.warning.WarningEvaluator;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

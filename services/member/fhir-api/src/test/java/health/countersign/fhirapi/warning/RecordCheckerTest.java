@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.warning.ClinicalWarning;
+import health.countersign.chart.warning.WarningKind;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event.ProposalSubmitted;
-import health.countersign.fhir.warning.ClinicalWarning;
-import health.countersign.fhir.warning.WarningKind;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.access.ResourceAccessPolicy;

@@ -1,7 +1,7 @@
 package health.countersign.rules.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.reading.Alerts;
+import health.countersign.chart.reading.Alerts;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -2,12 +2,12 @@ package health.countersign.rules.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.fhir.authorization.AuthorizationBook;
-import health.countersign.fhir.authorization.AuthorizationEntry;
-import health.countersign.fhir.authorization.AuthorizationFinding;
-import health.countersign.fhir.authorization.AuthorizationResources;
-import health.countersign.fhir.authorization.DeadlinePolicy;
-import health.countersign.fhir.claim.ClaimIndex;
+import health.countersign.accounts.authorization.AuthorizationBook;
+import health.countersign.accounts.authorization.AuthorizationEntry;
+import health.countersign.accounts.authorization.AuthorizationFinding;
+import health.countersign.accounts.authorization.AuthorizationResources;
+import health.countersign.accounts.authorization.DeadlinePolicy;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.rules.AuthorizationContext;

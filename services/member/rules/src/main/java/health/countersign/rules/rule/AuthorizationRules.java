@@ -1,14 +1,14 @@
 package health.countersign.rules.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.authorization.AuthorizationEntry;
-import health.countersign.fhir.authorization.AuthorizationFinding;
-import health.countersign.fhir.authorization.AuthorizationResources;
-import health.countersign.fhir.authorization.DeadlinePolicy;
-import health.countersign.fhir.authorization.DecisionDefect;
-import health.countersign.fhir.authorization.ServiceLimitCheck;
-import health.countersign.fhir.claim.AuthorizationNumbers;
-import health.countersign.fhir.claim.ClaimIndex;
+import health.countersign.accounts.authorization.AuthorizationEntry;
+import health.countersign.accounts.authorization.AuthorizationFinding;
+import health.countersign.accounts.authorization.AuthorizationResources;
+import health.countersign.accounts.authorization.DeadlinePolicy;
+import health.countersign.accounts.authorization.DecisionDefect;
+import health.countersign.accounts.authorization.ServiceLimitCheck;
+import health.countersign.accounts.claim.AuthorizationNumbers;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ReviewRule;
 import java.util.Collections;

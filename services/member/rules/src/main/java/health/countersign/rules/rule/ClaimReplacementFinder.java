@@ -1,7 +1,7 @@
 package health.countersign.rules.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.claim.ClaimState;
+import health.countersign.accounts.claim.ClaimState;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Identifier;

@@ -3,9 +3,9 @@ package health.countersign.rules.rule;
 import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.authorization.AuthorizationResources;
-import health.countersign.fhir.claim.ClaimCharge;
-import health.countersign.fhir.claim.ClaimResponseReader;
+import health.countersign.accounts.authorization.AuthorizationResources;
+import health.countersign.accounts.claim.ClaimCharge;
+import health.countersign.accounts.claim.ClaimResponseReader;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.fhir.value.Money;

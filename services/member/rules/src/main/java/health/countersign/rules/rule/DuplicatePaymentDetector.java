@@ -1,8 +1,8 @@
 package health.countersign.rules.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.account.PostingType;
-import health.countersign.fhir.claim.ClaimIndex;
+import health.countersign.accounts.account.PostingType;
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.fhir.value.Money;

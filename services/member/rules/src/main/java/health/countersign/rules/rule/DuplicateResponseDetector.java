@@ -1,11 +1,11 @@
 package health.countersign.rules.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.claim.ClaimCharge;
-import health.countersign.fhir.claim.ClaimDecision;
-import health.countersign.fhir.claim.ClaimResponseReader;
-import health.countersign.fhir.claim.DecisionPrecedence;
-import health.countersign.fhir.claim.Payer;
+import health.countersign.accounts.claim.ClaimCharge;
+import health.countersign.accounts.claim.ClaimDecision;
+import health.countersign.accounts.claim.ClaimResponseReader;
+import health.countersign.accounts.claim.DecisionPrecedence;
+import health.countersign.accounts.claim.Payer;
 import health.countersign.rules.LookupKeys;
 import java.math.BigDecimal;
 import java.util.Collections;

@@ -3,12 +3,12 @@ package health.countersign.rules.rule;
 import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.fhir.account.PostingType;
-import health.countersign.fhir.claim.Adjustment;
-import health.countersign.fhir.claim.ClaimDecision;
-import health.countersign.fhir.claim.ClaimIndex;
-import health.countersign.fhir.claim.ClaimResponseReader;
-import health.countersign.fhir.claim.ClaimState;
+import health.countersign.accounts.account.PostingType;
+import health.countersign.accounts.claim.Adjustment;
+import health.countersign.accounts.claim.ClaimDecision;
+import health.countersign.accounts.claim.ClaimIndex;
+import health.countersign.accounts.claim.ClaimResponseReader;
+import health.countersign.accounts.claim.ClaimState;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Money;
 import health.countersign.fhir.value.TimeRange;

@@ -3,8 +3,8 @@ package health.countersign.rules.rule;
 import static health.countersign.rules.RuleSet.RatedRule.refuse;
 import static health.countersign.rules.RuleSet.RatedRule.remark;
 
-import health.countersign.fhir.authorization.DeadlinePolicy;
-import health.countersign.fhir.authorization.DecisionDefect;
+import health.countersign.accounts.authorization.DeadlinePolicy;
+import health.countersign.accounts.authorization.DecisionDefect;
 import health.countersign.rules.RuleSet.RatedRule;
 import health.countersign.rules.RuleSettings;
 import java.util.List;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FhirReadingTest {
     /** The table that the Java reader is also tested against. */
     private static final Path READINGS =
-            RepositoryFiles.resolve("common/fhir/src/test/resources/health/countersign/fhir/reading/readings.json");
+            RepositoryFiles.resolve("common/chart/src/test/resources/health/countersign/chart/reading/readings.json");
 
     @TempDir
     private Path directory;

@@ -1,8 +1,8 @@
 package health.countersign.store.erased;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.authorization.AuthorizationResources;
 import health.countersign.domain.CardId;
-import health.countersign.fhir.authorization.AuthorizationResources;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.resource.CitableFieldPaths;

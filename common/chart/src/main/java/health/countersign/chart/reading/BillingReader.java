@@ -1,0 +1,157 @@
+package health.countersign.chart.reading;
+
+import static health.countersign.chart.reading.Codings.HL7;
+import static health.countersign.chart.reading.Codings.codesIn;
+import static health.countersign.chart.reading.DataTypeFormatter.formatCode;
+import static health.countersign.chart.reading.DataTypeFormatter.formatConcept;
+import static health.countersign.chart.reading.DataTypeFormatter.formatMoney;
+import static health.countersign.chart.reading.FhirDate.formatDate;
+import static health.countersign.chart.reading.Texts.concat;
+import static health.countersign.chart.reading.Texts.firstOf;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.prefixed;
+import static health.countersign.chart.reading.Texts.texts;
+import static health.countersign.chart.reading.Texts.when;
+import static health.countersign.fhir.value.FhirJson.at;
+import static health.countersign.fhir.value.FhirJson.firstPresent;
+import static health.countersign.fhir.value.FhirJson.flatten;
+import static health.countersign.fhir.value.FhirJson.many;
+import static health.countersign.fhir.value.FhirJson.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads claims, claim responses and payments. The state of a claim and the amount paid come from its account. */
+final class BillingReader {
+    private static final Pattern BARE_REASON_CODE = Pattern.compile("[A-Z]{0,2}\\d+");
+
+    private static final String CARIN = "http://hl7.org/fhir/us/carin-bb/CodeSystem/C4BBAdjudication";
+
+    /** The adjudication categories of FHIR and of CARIN Blue Button that explain who pays what. */
+    private static final List<Category> OTHER_CATEGORIES = List.of(
+            new Category("deductible", "deductible "),
+            new Category("coinsurance", "coinsurance "),
+            new Category("copay", "copay "),
+            new Category("noncovered", "not covered "),
+            new Category("discount", "discount "),
+            new Category("priorpayerpaid", "another payer paid "),
+            new Category("paidbypatient", "the patient paid "),
+            new Category("benefit", "benefit "));
+
+    private record Category(String code, String label) {}
+
+    private BillingReader() {}
+
+    static Findings readClaim(JsonNode claim) {
+        List<JsonNode> items = many(claim, "item");
+        int others = items.size() - 1;
+        String charge = firstOf(formatMoney(claim.path("total")), formatSum(flatten(items, "net")));
+        return Findings.of(
+                Group.NONE,
+                formatUse(claim),
+                when(others > 0, "and " + others + (others == 1 ? " more item" : " more items")),
+                prefixed(formatUse(claim).isEmpty() ? "billed " : "requested ", charge),
+                formatDate(text(claim, "created")));
+    }
+
+    /** Reads a ClaimResponse or an ExplanationOfBenefit. */
+    static Findings readResponse(JsonNode response) {
+        List<JsonNode> items = concat(many(response, "item"), many(response, "addItem"));
+        List<JsonNode> reasons = new ArrayList<>();
+        concat(List.of(response), items).forEach(element -> collectReasons(element, reasons));
+        reasons.addAll(flatten(many(response, "error"), "code"));
+        reasons.add(at(response, "payment", "adjustmentReason"));
+        List<String> details = new ArrayList<>(texts(reasons, BillingReader::formatReason));
+        details.add(text(response, "disposition"));
+        details.addAll(texts(many(response, "processNote"), note -> text(note, "text")));
+        details.add(formatShares(response));
+        OTHER_CATEGORIES.forEach(
+                category -> details.add(prefixed(category.label(), formatAdjudicated(response, category.code()))));
+        details.add(prefixed("payment ", formatMoney(at(response, "payment", "amount"))));
+        details.add(formatDate(text(response, "created")));
+        String outcome = text(response, "outcome");
+        return new Findings(
+                Group.NONE,
+                Severity.NONE,
+                List.of(formatUse(response), when(!outcome.equals("complete"), formatCode(outcome))),
+                details);
+    }
+
+    static Findings readPayment(JsonNode notice) {
+        if (!PostingReader.name(notice).isEmpty()) {
+            return PostingReader.read(notice);
+        }
+        return Findings.of(
+                Group.NONE,
+                "",
+                formatMoney(firstPresent(notice, "amount", "paymentAmount")),
+                formatDate(text(firstPresent(notice, "paymentDate", "created"))));
+    }
+
+    /** Returns a label for a preauthorization or a predetermination, and an empty string for a bill. */
+    private static String formatUse(JsonNode claim) {
+        String use = text(claim, "use");
+        return when(!use.equals("claim"), Terms.CLAIM_USES.termOrCode(use));
+    }
+
+    private static void collectReasons(JsonNode element, List<JsonNode> reasons) {
+        reasons.addAll(flatten(many(element, "adjudication"), "reason"));
+        concat(many(element, "detail"), many(element, "subDetail")).forEach(part -> collectReasons(part, reasons));
+    }
+
+    private static String formatReason(JsonNode concept) {
+        String reason = formatConcept(concept);
+        return when(BARE_REASON_CODE.matcher(reason).matches(), "reason code ") + reason;
+    }
+
+    /** Formats the amounts that the payer has paid, and the amount that is left to the member. */
+    private static String formatShares(JsonNode response) {
+        String toProvider = formatAdjudicated(response, "paidtoprovider");
+        String toPatient = formatAdjudicated(response, "paidtopatient");
+        String paid = join(
+                " and ",
+                when(!toProvider.isEmpty(), toProvider + " to the provider"),
+                when(!toPatient.isEmpty(), toPatient + " to the patient"));
+        return join(
+                "; ",
+                prefixed("Paid: ", paid),
+                prefixed("the member owes ", formatAdjudicated(response, "memberliability")));
+    }
+
+    /** Formats the amount of a category. A total includes the items, so only the highest level that has it is read. */
+    private static String formatAdjudicated(JsonNode response, String category) {
+        List<JsonNode> items = concat(many(response, "item"), many(response, "addItem"));
+        return firstOf(
+                formatCategory(many(response, "total"), category),
+                formatCategory(many(response, "adjudication"), category),
+                formatCategory(flatten(items, "adjudication"), category));
+    }
+
+    private static String formatCategory(List<JsonNode> adjudications, String category) {
+        return formatSum(adjudications.stream()
+                .filter(each -> codesIn(each.path("category"), HL7 + "adjudication", CARIN, "")
+                        .contains(category))
+                .map(each -> each.path("amount"))
+                .toList());
+    }
+
+    /** Adds amounts, separately for each currency. */
+    private static String formatSum(List<JsonNode> amounts) {
+        Map<String, BigDecimal> sums = new LinkedHashMap<>();
+        amounts.stream()
+                .filter(each -> DataTypeFormatter.isFinite(each.path("value")))
+                .forEach(each -> sums.merge(
+                        text(each, "currency"),
+                        BigDecimal.valueOf(each.path("value").doubleValue()),
+                        BigDecimal::add));
+        return sums.entrySet().stream()
+                .map(sum -> formatMoney(sum.getValue(), sum.getKey()))
+                .collect(Collectors.joining(" + "));
+    }
+}

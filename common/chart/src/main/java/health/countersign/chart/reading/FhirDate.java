@@ -1,0 +1,130 @@
+package health.countersign.chart.reading;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A valid FHIR date, dateTime or instant. A value without an offset is interpreted in the reader's time zone.
+ *
+ * @param recorded the first moment of the value, on the clock of its author
+ * @param precision years, months, days, or milliseconds for a value with a time
+ */
+record FhirDate(LocalDateTime recorded, ChronoUnit precision, Optional<ZoneOffset> offset) {
+    private static final Pattern SYNTAX = Pattern.compile("(\\d{4})(?:-(\\d\\d)(?:-(\\d\\d)"
+            + "(?:T(\\d\\d):(\\d\\d)(?::(\\d\\d)(?:\\.(\\d{1,3}))?\\d*)?(Z|[+-]\\d\\d:\\d\\d)?)?)?)?");
+    private static final DateTimeFormatter YEAR = DateTimeFormatter.ofPattern("uuuu", Locale.US);
+    private static final DateTimeFormatter MONTH = DateTimeFormatter.ofPattern("MMMM u", Locale.US);
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMM d, u", Locale.US);
+    private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("MMM d, u, h:mm a", Locale.US);
+
+    static Optional<FhirDate> parse(String text) {
+        Matcher parts = SYNTAX.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        // java.time has no leap seconds.
+        int seconds = number(parts, 6, 0);
+        int millis = parts.group(7) == null ? 0 : Integer.parseInt((parts.group(7) + "00").substring(0, 3));
+        try {
+            LocalDateTime recorded = LocalDateTime.of(
+                    number(parts, 1, 0),
+                    number(parts, 2, 1),
+                    number(parts, 3, 1),
+                    number(parts, 4, 0),
+                    number(parts, 5, 0),
+                    seconds == 60 ? 59 : seconds,
+                    millis * 1_000_000);
+            return Optional.of(new FhirDate(
+                    recorded,
+                    precisionOf(parts),
+                    Optional.ofNullable(parts.group(8)).map(ZoneOffset::of)));
+        } catch (DateTimeException impossible) {
+            return Optional.empty();
+        }
+    }
+
+    private static int number(Matcher parts, int group, int fallback) {
+        return parts.group(group) == null ? fallback : Integer.parseInt(parts.group(group));
+    }
+
+    private static ChronoUnit precisionOf(Matcher parts) {
+        if (parts.group(3) == null) {
+            return parts.group(2) == null ? ChronoUnit.YEARS : ChronoUnit.MONTHS;
+        }
+        return parts.group(4) == null ? ChronoUnit.DAYS : ChronoUnit.MILLIS;
+    }
+
+    /** Removes the time of day from a FHIR date. */
+    static String dayOf(String text) {
+        return text.substring(0, Math.min(text.length(), "2000-01-01".length()));
+    }
+
+    Instant start(ZoneId zone) {
+        return recorded.atZone(offset.isPresent() ? offset.get() : zone).toInstant();
+    }
+
+    /**
+     * Returns the first instant after the date. A period that ends with a year, a month or a day includes all of it.
+     */
+    Instant end(ZoneId zone) {
+        return precision.isTimeBased()
+                ? start(zone)
+                : recorded.plus(1, precision).atZone(zone).toInstant();
+    }
+
+    /**
+     * Formats the day on which something was recorded, whatever the reader's time zone. Invalid text is returned as is.
+     */
+    static String formatDate(String text) {
+        return parse(text).map(FhirDate::formatDay).orElse(text);
+    }
+
+    /**
+     * Formats a date with its time of day, if it has one. The time is the reader's, so that times of different zones
+     * can be compared. If that would change the day, the recorded time is shown with its offset instead.
+     */
+    static String formatDateTime(String text, ZoneId zone) {
+        return parse(text)
+                .map(date -> date.precision.isTimeBased() ? date.formatTime(zone) : date.formatDay())
+                .orElse(text);
+    }
+
+    /** Formats a date with its recorded time of day and offset, if it has them. */
+    static String formatAsRecorded(String text) {
+        return parse(text)
+                .map(date -> date.precision.isTimeBased() ? date.formatRecordedTime() : date.formatDay())
+                .orElse(text);
+    }
+
+    private String formatDay() {
+        return recorded.format(
+                switch (precision) {
+                    case YEARS -> YEAR;
+                    case MONTHS -> MONTH;
+                    default -> DAY;
+                });
+    }
+
+    private String formatTime(ZoneId zone) {
+        ZonedDateTime local = start(zone).atZone(zone);
+        if (offset.isEmpty() || local.getDayOfMonth() == recorded.getDayOfMonth()) {
+            return local.format(MINUTE);
+        }
+        return formatRecordedTime();
+    }
+
+    private String formatRecordedTime() {
+        return recorded.format(MINUTE)
+                + offset.map(each -> " UTC" + each.getId().replace("Z", "")).orElse("");
+    }
+}

@@ -1,0 +1,202 @@
+package health.countersign.chart.reading;
+
+import static health.countersign.chart.reading.Codings.LOINC;
+import static health.countersign.chart.reading.Codings.SNOMED;
+import static health.countersign.chart.reading.Codings.realCodings;
+import static health.countersign.chart.reading.Codings.systemOf;
+import static health.countersign.chart.reading.DataTypeFormatter.formatChoice;
+import static health.countersign.chart.reading.DataTypeFormatter.formatConcept;
+import static health.countersign.chart.reading.DataTypeFormatter.formatReference;
+import static health.countersign.chart.reading.DataTypeFormatter.formatUnit;
+import static health.countersign.chart.reading.DataTypeFormatter.isStated;
+import static health.countersign.chart.reading.Texts.concat;
+import static health.countersign.chart.reading.Texts.firstOf;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.prefixed;
+import static health.countersign.chart.reading.Texts.texts;
+import static health.countersign.chart.reading.Texts.when;
+import static health.countersign.fhir.value.FhirJson.at;
+import static health.countersign.fhir.value.FhirJson.first;
+import static health.countersign.fhir.value.FhirJson.firstPresent;
+import static health.countersign.fhir.value.FhirJson.has;
+import static health.countersign.fhir.value.FhirJson.many;
+import static health.countersign.fhir.value.FhirJson.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.FhirJson;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads which test an Observation is a result of: its code, subject, specimen and organism. */
+public final class TestIdentity {
+    /** LOINC codes that identify no test, such as "Vital signs", which Epic adds to each vital sign. */
+    private static final Set<String> GENERIC_CODES = Set.of("8716-3", "19146-0", "19145-2", "49549-9");
+
+    private static final Pattern REMARK = Pattern.compile(
+            "(?i)pending|see |to follow|in progress|not (done|performed)|tnp\\b|qns\\b|cancel|ha?emoly[sz]ed");
+
+    /** The names and the codes, in SNOMED CT and HL7 table 0487, of specimens whose results share one trend. */
+    private static final Pattern BLOOD = Pattern.compile("((whole |venous )?blood( venous)?|serum( or plasma|/plasma)?"
+            + "|plasma|ser|plas|bld|bldv|wb|119364003|119361006|119297000|122555007|258580003|122592007)"
+            + "( specimen| sample)?");
+
+    private static final Pattern CULTURE = Pattern.compile("(?i)bacteri|organism|culture|isolate|fung|kultur|erreger"
+            + "|keim|\\b(630-4|600-7|6463-4|11475-1|634-6|43409-2)\\b");
+    private static final Pattern SUSCEPTIBILITY =
+            Pattern.compile("(?im)suscept|sensitiv|resist|\\bmic\\b|^(s|i|r|sdd|ns|intermediate)$");
+    private static final Pattern NUMBER = Pattern.compile("[<>≤≥= ]*\\d");
+
+    /**
+     * The specimen of a result.
+     *
+     * @param key is empty if there is no specimen, or if a LOINC code already implies blood
+     */
+    public record Specimen(String key, String name) {}
+
+    private TestIdentity() {}
+
+    /**
+     * Returns a key that is equal for results with the same code, subject and body site. A standard code takes
+     * precedence over a local one, because two laboratories can use one local code for different tests. A code
+     * without a system needs the same name.
+     */
+    public static String testKey(JsonNode observation) {
+        List<String> codes = texts(
+                realCodings(observation.path("code")),
+                coding -> when(
+                        !GENERIC_CODES.contains(text(coding, "code")),
+                        prefixed(systemOf(coding) + "|", text(coding, "code"))));
+        String test = Stream.of(LOINC + "|", SNOMED + "|", "")
+                .flatMap(system -> codes.stream().filter(code -> code.startsWith(system)))
+                .findFirst()
+                .orElse("|");
+        JsonNode code = observation.path("code");
+        String name = test.startsWith("|")
+                ? firstOf(when(isStated(code), formatConcept(code)), "#" + text(observation, "id"))
+                : "";
+        List<String> focus =
+                texts(many(observation, "focus"), each -> firstOf(text(each, "reference"), formatReference(each), "?"));
+        return String.join("\n", test, name, join(",", focus), formatConcept(observation.path("bodySite")));
+    }
+
+    static boolean isGeneric(JsonNode coding) {
+        return GENERIC_CODES.contains(text(coding, "code"));
+    }
+
+    /** Returns the specimen of a result. A specimen that cannot be read is different from all others. */
+    public static Specimen specimenOf(JsonNode observation, ReadingContext context) {
+        JsonNode reference = observation.path("specimen");
+        if (!has(reference)) {
+            return new Specimen("", "");
+        }
+        JsonNode specimen = first(TitleReader.resolve(reference, observation, context).stream());
+        String type = has(specimen) ? formatConcept(specimen.path("type")) : FhirJson.displayText(reference, "display");
+        String name = join(", ", type, formatConcept(at(specimen, "collection", "bodySite")));
+        if (concat(List.of(type), texts(realCodings(specimen.path("type")), each -> text(each, "code"))).stream()
+                .anyMatch(each -> BLOOD.matcher(FactIdentity.normalize(each)).matches())) {
+            boolean isImplied = realCodings(observation.path("code")).stream()
+                    .anyMatch(each -> systemOf(each).equals(LOINC));
+            return new Specimen(when(!isImplied, "blood"), name);
+        }
+        return new Specimen(
+                has(specimen) || !name.isEmpty()
+                        ? FactIdentity.normalize(name).replaceFirst(" (specimen|sample)\\b", "")
+                        : formatReference(reference),
+                name);
+    }
+
+    /** Returns whether a result names an organism. One culture can have several such results. */
+    public static boolean isCulture(JsonNode observation) {
+        return !has(observation, "valueQuantity")
+                && CULTURE.matcher(wordsOf(observation, "code")).find();
+    }
+
+    /**
+     * Returns the organism for which a result applies, or an empty string.
+     *
+     * @param parent the result that lists it as a member, or from which it is derived
+     */
+    public static String organismOf(JsonNode observation, JsonNode parent) {
+        return when(
+                isSusceptibility(observation) || isCulture(parent),
+                formatConcept(firstPresent(parent, "valueCodeableConcept", "valueString")));
+    }
+
+    public static boolean isSusceptibility(JsonNode observation) {
+        return SUSCEPTIBILITY
+                .matcher(wordsOf(observation, "code", "interpretation", "valueCodeableConcept", "valueString"))
+                .find();
+    }
+
+    public static boolean hasUsableValue(JsonNode observation) {
+        return !text(observation, "status").equals("cancelled")
+                && withComponents(observation).anyMatch(TestIdentity::hasOwnValue);
+    }
+
+    /** Returns whether a result is firm enough to displace another one. */
+    public static boolean isConclusive(JsonNode observation) {
+        return !text(observation, "status").equals("registered")
+                && !Uncertainty.isDoubted(observation)
+                && StatusReader.modifiers(observation).isEmpty()
+                && !REMARK.matcher(formatConcept(firstPresent(observation, "valueCodeableConcept", "valueString")))
+                        .lookingAt();
+    }
+
+    /** Returns the keys of the components that have a value. */
+    public static Set<String> componentKeys(JsonNode observation) {
+        return many(observation, "component").stream()
+                .filter(TestIdentity::hasOwnValue)
+                .map(TestIdentity::testKey)
+                .collect(Collectors.toSet());
+    }
+
+    public static boolean isNumeric(JsonNode observation) {
+        return withComponents(observation)
+                .anyMatch(result -> Stream.of("valueQuantity", "valueRange", "valueRatio", "valueInteger")
+                                .anyMatch(result::has)
+                        || NUMBER.matcher(text(result, "valueString")).lookingAt());
+    }
+
+    /** Returns a key that is equal for results with the same value, whatever its trailing zeros. */
+    public static String valueKey(JsonNode observation, ReadingContext context) {
+        return many(observation, "component").stream()
+                .map(each -> testKey(each) + " " + ownValueKey(each, context))
+                .sorted()
+                .collect(Collectors.joining(
+                        "\n", hasUsableValue(observation) + "\n" + ownValueKey(observation, context) + "\n", ""));
+    }
+
+    private static String ownValueKey(JsonNode result, ReadingContext context) {
+        JsonNode quantity = result.path("valueQuantity");
+        return FactIdentity.normalize(
+                has(quantity)
+                        ? join(" ", text(quantity, "comparator"), text(quantity, "value"), formatUnit(quantity))
+                        : formatChoice(result, "value", context));
+    }
+
+    private static Stream<JsonNode> withComponents(JsonNode observation) {
+        return Stream.concat(Stream.of(observation), many(observation, "component").stream());
+    }
+
+    private static boolean hasOwnValue(JsonNode result) {
+        FhirJson.Choice value = FhirJson.Choice.of(result, "value");
+        return switch (value.type()) {
+            case "Quantity" -> !text(value.value(), "value").isEmpty();
+            case "CodeableConcept" -> isStated(value.value());
+            default -> value.exists();
+        };
+    }
+
+    private static String wordsOf(JsonNode observation, String... elements) {
+        return Stream.of(elements)
+                .flatMap(element -> many(observation, element).stream())
+                .flatMap(concept -> Stream.concat(
+                        Stream.of(formatConcept(concept)),
+                        realCodings(concept).stream()
+                                .flatMap(each -> Stream.of(text(each, "code"), text(each, "display")))))
+                .collect(Collectors.joining("\n"));
+    }
+}

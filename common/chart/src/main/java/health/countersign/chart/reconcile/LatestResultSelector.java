@@ -1,0 +1,138 @@
+package health.countersign.chart.reconcile;
+
+import static health.countersign.fhir.value.FhirJson.text;
+
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reading.RecordedTime;
+import health.countersign.chart.reading.TestIdentity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Selects the latest results of one test. Only a correction or a clearly later result displaces a result. */
+final class LatestResultSelector {
+    /** A result is compared with the newest result of this many kinds. Each set of components is a kind. */
+    private static final int MAX_KINDS = 16;
+
+    private enum Stage {
+        PRELIMINARY,
+        FINAL,
+        CORRECTED
+    }
+
+    private LatestResultSelector() {}
+
+    /**
+     * Returns the results for which a correction or a final result of the same time exists. The results of a culture
+     * are exempt, because each can name another organism.
+     */
+    static <T> Set<Measurement<T>> findCorrected(List<Measurement<T>> results) {
+        return Groups.by(results.stream().filter(each -> each.time().isKnown()).toList(), Measurement::slot).stream()
+                .filter(all -> all.size() > 1)
+                .flatMap(all -> findCorrectedInSlot(all.stream()
+                        .filter(each -> TestIdentity.hasUsableValue(each.resource())
+                                && !TestIdentity.isCulture(each.resource()))
+                        .toList()))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the results that nothing displaces. There are several if their order is unknown. A result that is dated
+     * in the future displaces none.
+     *
+     * @param results at least one, newest first, without corrected ones
+     */
+    static <T> List<Measurement<T>> findLatest(List<Measurement<T>> results) {
+        ReadingContext context = results.get(0).entry().context();
+        Instant tomorrow = context.now().plus(Duration.ofDays(1));
+        List<Measurement<T>> usable = results.stream()
+                .filter(each -> TestIdentity.hasUsableValue(each.resource()))
+                .toList();
+        List<Measurement<T>> newest = Groups.by(usable, LatestResultSelector::kindOf).stream()
+                .limit(MAX_KINDS)
+                .flatMap(kind -> kind.stream()
+                        .filter(each -> each.time().isKnown()
+                                && !each.time().beginsAfter(tomorrow, context.zone())
+                                && TestIdentity.isConclusive(each.resource()))
+                        .findFirst()
+                        .stream())
+                .toList();
+        List<Measurement<T>> latest = usable.stream()
+                .filter(result -> newest.stream().noneMatch(later -> displaces(later, result)))
+                .toList();
+        return latest.isEmpty() ? results.subList(0, 1) : latest;
+    }
+
+    private static List<?> kindOf(Measurement<?> result) {
+        return List.of(
+                result.time().instant().isEmpty(),
+                hasCollectionTime(result),
+                TestIdentity.isNumeric(result.resource()),
+                TestIdentity.componentKeys(result.resource()));
+    }
+
+    /** A text does not replace a number, and a panel does not replace one with other components. */
+    private static boolean covers(Measurement<?> later, Measurement<?> result) {
+        return (TestIdentity.isNumeric(later.resource()) || !TestIdentity.isNumeric(result.resource()))
+                && TestIdentity.componentKeys(later.resource())
+                        .containsAll(TestIdentity.componentKeys(result.resource()));
+    }
+
+    private static <T> Stream<Measurement<T>> findCorrectedInSlot(List<Measurement<T>> results) {
+        return results.stream()
+                .filter(each -> stageOf(each) != Stage.PRELIMINARY
+                        && !text(each.resource(), "status").equals("unknown")
+                        && TestIdentity.isConclusive(each.resource()))
+                .reduce((found, each) ->
+                        corrects(each, found) || stageOf(each).compareTo(stageOf(found)) > 0 ? each : found)
+                .stream()
+                .flatMap(best -> results.stream().filter(each -> corrects(best, each)));
+    }
+
+    /** Without a time of day, two final results can be from two specimens of that day. */
+    private static boolean corrects(Measurement<?> correction, Measurement<?> result) {
+        Stage stage = stageOf(correction);
+        if (issued(result).isAfter(issued(correction)) || !covers(correction, result)) {
+            return false;
+        }
+        return result.time().instant().isEmpty()
+                ? stage == Stage.CORRECTED && stageOf(result) == Stage.PRELIMINARY
+                : stage.compareTo(stageOf(result)) > 0
+                        || (stage == Stage.CORRECTED && issued(correction).isAfter(issued(result)));
+    }
+
+    /** Cultures are drawn in sets, of which one can stay sterile. */
+    private static boolean displaces(Measurement<?> later, Measurement<?> result) {
+        RecordedTime end = result.entry().time(text(result.resource(), "effectivePeriod", "end"));
+        return later.time().isAfter(result.time())
+                && (!TestIdentity.isCulture(result.resource()) || later.time().daysAfter(result.time()) > 1)
+                && later.time().isAfter(end.orElse(result.time()))
+                && (hasCollectionTime(later) || !hasCollectionTime(result))
+                && covers(later, result);
+    }
+
+    /** A result that has only the time of its report may have been collected much earlier. */
+    private static boolean hasCollectionTime(Measurement<?> result) {
+        return Stream.of("effectiveDateTime", "effectivePeriod", "effectiveInstant", "effectiveTiming")
+                .anyMatch(result.resource()::has);
+    }
+
+    private static RecordedTime issued(Measurement<?> result) {
+        return result.entry().time(text(result.resource(), "issued"));
+    }
+
+    private static Stage stageOf(Measurement<?> result) {
+        return result.entries().stream()
+                .map(entry -> switch (text(entry.resource(), "status")) {
+                    case "corrected", "amended" -> Stage.CORRECTED;
+                    case "preliminary", "registered" -> Stage.PRELIMINARY;
+                    default -> Stage.FINAL;
+                })
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+}

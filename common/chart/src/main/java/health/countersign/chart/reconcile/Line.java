@@ -1,0 +1,57 @@
+package health.countersign.chart.reconcile;
+
+import static health.countersign.chart.reading.Texts.distinct;
+import static health.countersign.chart.reading.Texts.when;
+
+import health.countersign.chart.reading.Reading;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * One clinical fact with all of the entries that state it.
+ *
+ * @param <T> the caller's type of entry
+ * @param reading the reading of the whole line
+ * @param members the entries, starting with the one that the line shows
+ * @param variants the members that must be shown in full, because they disagree or have another dosage
+ */
+public record Line<T>(Reading reading, List<Member<T>> members, List<Member<T>> variants) {
+    /** The standing of an entry in its line. */
+    public enum Role {
+        CURRENT,
+        /** A clinician has settled a conflict against the entry. */
+        OVERRULED,
+        /** A later statement of the same source replaces the entry. */
+        EARLIER
+    }
+
+    /** One entry of a line. */
+    public record Member<T>(RecordEntry<T> entry, Reading reading, Source source, Role role) {
+        /** Returns the role as a suffix such as " (earlier)", or an empty string if the entry still counts. */
+        public String roleSuffix() {
+            return when(role != Role.CURRENT, " (" + role.name().toLowerCase(Locale.ROOT) + ")");
+        }
+    }
+
+    /** Returns the entry that the line shows. */
+    public T lead() {
+        return members.get(0).entry().item();
+    }
+
+    /** Returns the members that still count. */
+    public List<Member<T>> current() {
+        return members.stream().filter(member -> member.role() == Role.CURRENT).toList();
+    }
+
+    /** Returns the labels that every kind of line can have. */
+    static <T> List<String> commonLabels(List<Member<T>> members, Decisions decisions) {
+        RecordEntry<T> lead = members.get(0).entry();
+        return distinct(
+                when(decisions.separationOf(lead).isPresent(), "separated by a clinician"),
+                when(
+                        !lead.isRestricted()
+                                && members.stream()
+                                        .anyMatch(each -> each.entry().isRestricted()),
+                        "includes a restricted entry"));
+    }
+}

@@ -1,0 +1,128 @@
+package health.countersign.chart.reconcile;
+
+import static health.countersign.chart.reading.Texts.when;
+
+import health.countersign.chart.reading.ClinicalTime;
+import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.reading.TestIdentity;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Lists each clinical fact of a patient's record once, with all of its sources. It changes no entry.
+ *
+ * <pre>{@code
+ * Reconciler<Row> record = new Reconciler<>(type -> entriesOfType(type), true, zone);
+ * for (Line<Row> allergy : record.lines(Reconciler.FactList.ALLERGIES)) {
+ *     print(allergy.reading().title(), allergy.current().size() + " sources");
+ * }
+ * }</pre>
+ *
+ * @param <T> the caller's type of entry
+ */
+public final class Reconciler<T> {
+    private final Function<String, List<RecordEntry<T>>> loader;
+    private final boolean isOnePerson;
+    private final ZoneId zone;
+    private final Decisions decisions;
+    private final SourceFinder<T> sources;
+
+    /** A list of the chart whose entries are reconciled. */
+    public enum FactList {
+        ALLERGIES("AllergyIntolerance"),
+        PROBLEMS("Condition"),
+        MEDICATIONS("MedicationRequest MedicationStatement MedicationDispense"),
+        IMMUNIZATIONS("Immunization");
+
+        private final String types;
+
+        FactList(String types) {
+            this.types = types;
+        }
+    }
+
+    /**
+     * Creates the reconciler of one record.
+     *
+     * @param loader returns the committed entries of a resource type that the reader may see, on all linked cards
+     * @param isOnePerson false if the linked cards contradict each other. Entries of different cards then stay apart.
+     * @param zone the reader's time zone
+     */
+    public Reconciler(Function<String, List<RecordEntry<T>>> loader, boolean isOnePerson, ZoneId zone) {
+        this.loader = loader;
+        this.isOnePerson = isOnePerson;
+        this.zone = zone;
+        this.decisions = new Decisions(load("DetectedIssue"));
+        this.sources = new SourceFinder<>(() -> load("DocumentReference"), load("Composition"));
+    }
+
+    /** Returns the lines of a list, newest first. */
+    public List<Line<T>> lines(FactList list) {
+        List<Statement<T>> statements = Statement.of(load(list.types.split(" ", -1)), sources);
+        Map<String, Integer> positions = new HashMap<>();
+        statements.forEach(each -> positions.put(each.entry().name(), positions.size()));
+        return Groups.by(
+                        statements,
+                        each -> List.of(
+                                personOf(each.entry()),
+                                decisions.separationOf(each.entry()),
+                                each.identity().qualifier()))
+                .stream()
+                .flatMap(comparable -> FactGrouper.group(comparable).stream())
+                .flatMap(fact -> EpisodeSplitter.split(fact).stream())
+                .map(episode -> LineBuilder.build(episode, decisions))
+                .sorted(Comparator.comparing(
+                        line -> positions.get(line.members().get(0).entry().name())))
+                .toList();
+    }
+
+    /** Returns the results by test. Tests with a critical latest result come first, then abnormal ones. */
+    public List<ResultSeries<T>> results() {
+        List<RecordEntry<T>> observations = load("Observation");
+        OrganismFinder organisms = new OrganismFinder(observations);
+        return Groups.by(observations, each -> personOf(each) + TestIdentity.testKey(each.resource())).stream()
+                .map(test -> test.stream()
+                        .map(each -> new Measurement<>(each, organisms.of(each), decisions))
+                        .toList())
+                .flatMap(test -> Groups.by(Measurement.joinCopies(test), Measurement::subject).stream())
+                .map(results -> new ResultSeries<>(results, sources, decisions))
+                .sorted(Comparator.comparing(ResultSeries::severity))
+                .toList();
+    }
+
+    /** Returns the source of an entry of any type. */
+    public Source sourceOf(RecordEntry<T> entry) {
+        return sources.of(entry);
+    }
+
+    /**
+     * Names the organizations that recorded and changed an entry of any type.
+     *
+     * @param memberName returns the name of a member organization for its id
+     */
+    public Attribution attributionOf(RecordEntry<T> entry, UnaryOperator<String> memberName) {
+        String current = sourceOf(entry).describe(memberName.apply(entry.author()));
+        String first = entry.firstAuthor();
+        return first.equals(entry.author())
+                ? new Attribution(current, "")
+                : new Attribution(memberName.apply(first), current);
+    }
+
+    private String personOf(RecordEntry<T> entry) {
+        return when(!isOnePerson, entry.card());
+    }
+
+    private List<RecordEntry<T>> load(String... types) {
+        List<RecordEntry<T>> all = Stream.of(types)
+                .flatMap(type -> loader.apply(type).stream())
+                .filter(entry -> !ResourceReader.isEnteredInError(entry.resource()))
+                .toList();
+        return ClinicalTime.newestFirst(all, RecordEntry::resource, zone);
+    }
+}

@@ -1,0 +1,20 @@
+package health.countersign.chart.reconcile;
+
+import health.countersign.chart.reading.ClinicalTime;
+import health.countersign.chart.reading.RecordedTime;
+
+/**
+ * The practice that stated an entry. The member that signed the entry may only have imported it.
+ *
+ * @param key is equal for entries of one source
+ * @param practice its name, or an empty string if the member is the source
+ * @param time the time of the document or the message
+ * @param isDocument whether the entry comes from a document, which describes the record at one time
+ */
+public record Source(String key, String practice, RecordedTime time, boolean isDocument) {
+    /** Names the source for a clinician, given the name of the member that signed the entry. */
+    public String describe(String member) {
+        String name = practice.isEmpty() || practice.equals(member) ? member : practice + " via " + member;
+        return isDocument && time.isKnown() ? name + " (document of " + ClinicalTime.formatDay(time.day()) + ")" : name;
+    }
+}

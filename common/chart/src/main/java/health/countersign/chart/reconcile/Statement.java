@@ -1,0 +1,107 @@
+package health.countersign.chart.reconcile;
+
+import static health.countersign.chart.reading.Texts.concat;
+import static health.countersign.fhir.value.FhirJson.text;
+
+import health.countersign.chart.reading.Assertion;
+import health.countersign.chart.reading.FactIdentity;
+import health.countersign.chart.reading.Group;
+import health.countersign.chart.reading.Reading;
+import health.countersign.chart.reading.RecordedTime;
+import health.countersign.chart.reading.ResourceReader;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** An entry about an allergy, a problem, a medication or a vaccination, prepared for comparison. */
+record Statement<T>(RecordEntry<T> entry, Reading reading, FactIdentity identity, Assertion assertion, Source source) {
+    private static final String DISPENSE = "MedicationDispense";
+    private static final Set<String> ISSUED_STATUSES = Set.of("active", "on-hold", "completed", "stopped");
+
+    /**
+     * Returns the statements of some entries, with replaced orders ended. A dispense is a statement only while its
+     * supply lasts.
+     */
+    static <T> List<Statement<T>> of(List<RecordEntry<T>> entries, SourceFinder<T> sources) {
+        Map<String, Statement<T>> byName = new LinkedHashMap<>();
+        entries.stream()
+                .filter(entry ->
+                        !entry.type().equals(DISPENSE) || Assertion.hasSupplyLeft(entry.resource(), entry.context()))
+                .forEach(entry -> byName.put(entry.name(), of(entry, sources.of(entry))));
+        for (Statement<T> order : List.copyOf(byName.values())) {
+            byName.computeIfPresent(
+                    order.entry.targetName(order.entry.resource().path("priorPrescription")),
+                    (name, prior) -> !prior.is(Assertion.Stance.ENDED) && order.replaces(prior)
+                            ? prior.replacedBy(order)
+                            : prior);
+        }
+        return List.copyOf(byName.values());
+    }
+
+    private static <T> Statement<T> of(RecordEntry<T> entry, Source source) {
+        Reading reading =
+                entry.type().equals(DISPENSE) ? relabel(entry.read(), Group.UNCERTAIN, "dispensed") : entry.read();
+        Assertion assertion = Assertion.of(entry.resource(), reading, entry.context());
+        return new Statement<>(
+                entry,
+                reading,
+                FactIdentity.of(entry.resource(), reading, entry.context()),
+                source.isDocument() ? assertion.inDocumentOf(source.time()) : assertion,
+                source);
+    }
+
+    /** Returns when the source made the statement. A future date counts as unknown. */
+    RecordedTime time() {
+        RecordedTime time = source.time().orElse(assertion.recorded());
+        return time.beginsAfter(
+                        entry.context().now().plus(Duration.ofDays(1)),
+                        entry.context().zone())
+                ? RecordedTime.UNKNOWN
+                : time;
+    }
+
+    boolean is(Assertion.Stance stance) {
+        return assertion.stance() == stance;
+    }
+
+    boolean isDenial() {
+        return is(Assertion.Stance.ENDED) || is(Assertion.Stance.PAUSED);
+    }
+
+    boolean isMedication() {
+        return entry.type().startsWith("Medication");
+    }
+
+    /** An order replaces its prior prescription once it is in force. The order of the dates rules out a cycle. */
+    private boolean replaces(Statement<T> prior) {
+        RecordedTime start = assertion.start();
+        boolean isInForce = ISSUED_STATUSES.contains(text(entry.resource(), "status"))
+                && !ResourceReader.isTentative(entry.resource())
+                && !start.beginsAfter(entry.context().now(), entry.context().zone());
+        return isInForce
+                && (start.isAfter(prior.assertion.start())
+                        || (!prior.assertion.start().isAfter(start)
+                                && !prior.entry.resource().has("priorPrescription")));
+    }
+
+    private Statement<T> replacedBy(Statement<T> order) {
+        return new Statement<>(
+                entry,
+                relabel(reading, Group.PAST, "replaced by " + order.reading.title()),
+                identity,
+                assertion.endedAt(order.assertion.start()),
+                source);
+    }
+
+    private static Reading relabel(Reading reading, Group group, String label) {
+        return new Reading(
+                reading.title(),
+                group,
+                reading.severity(),
+                concat(List.of(label), reading.labels()),
+                reading.details(),
+                reading.notes());
+    }
+}

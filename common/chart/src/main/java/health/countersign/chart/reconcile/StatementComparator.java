@@ -1,0 +1,121 @@
+package health.countersign.chart.reconcile;
+
+import health.countersign.chart.reading.Assertion;
+import health.countersign.chart.reading.RecordedTime;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides which statements about one fact still count, and where they disagree. */
+final class StatementComparator {
+    /** A statement is compared with this many of the newest statements of its source. */
+    private static final int MAX_NEWER = 8;
+
+    private StatementComparator() {}
+
+    /**
+     * Returns the names of the entries that a later statement of the same source replaces. A coarse code can cover
+     * different facts, so the facts' names must be equal too.
+     */
+    static <T> Set<String> findSuperseded(List<Statement<T>> statements) {
+        Set<String> names = new HashSet<>();
+        for (List<Statement<T>> all : Groups.by(
+                statements, each -> List.of(each.source().key(), each.identity().name()))) {
+            List<Statement<T>> newest = all.stream()
+                    .sorted(Comparator.comparing(Statement::time, RecordedTime.OLDEST_FIRST.reversed()))
+                    .limit(MAX_NEWER)
+                    .toList();
+            all.stream()
+                    .filter(earlier -> newest.stream().anyMatch(later -> supersedes(later, earlier)))
+                    .forEach(earlier -> names.add(earlier.entry().name()));
+        }
+        // Dates in distant time zones can contradict each other. None of the statements is known to be the last then.
+        return names.size() < statements.size() ? names : Set.of();
+    }
+
+    /** Returns the conflicts. Two doses that one source states together are a regimen, and not a conflict. */
+    static <T> List<Assertion.Aspect> findConflicts(List<Statement<T>> statements) {
+        List<Statement<T>> affirmed =
+                statements.stream().filter(each -> !each.isDenial()).toList();
+        Set<Assertion.Aspect> found = differences(Groups.by(
+                affirmed,
+                each -> List.of(
+                        each.source().key(),
+                        each.time().orElse(each.assertion().start()).day())));
+        if (!affirmed.isEmpty() && affirmed.size() < statements.size()) {
+            found.add(Assertion.Aspect.STATUS);
+        }
+        return List.copyOf(found);
+    }
+
+    /** An order stays in force beside a different dose. */
+    private static <T> boolean supersedes(Statement<T> later, Statement<T> earlier) {
+        if (!later.time().isAfter(earlier.time())) {
+            // A dose change can list the old dose as ended in the same document.
+            return earlier.is(Assertion.Stance.ENDED)
+                    && !later.isDenial()
+                    && !earlier.time().isAfter(later.time())
+                    && !agree(later, earlier);
+        }
+        if (earlier.is(Assertion.Stance.ENDED) || later.is(Assertion.Stance.ENDED)) {
+            return earlier.is(Assertion.Stance.ENDED) || ends(later, earlier);
+        }
+        String kind = earlier.assertion().kind();
+        if (!kind.equals(later.assertion().kind()) && (!kind.isEmpty() || !agree(later, earlier))) {
+            return false;
+        }
+        // Two doses that are entered on one day are a regimen.
+        if (later.time().day().equals(earlier.time().day()) && !agree(later, earlier)) {
+            return false;
+        }
+        return later.is(Assertion.Stance.DOUBTFUL)
+                ? earlier.is(Assertion.Stance.DOUBTFUL) && agree(later, earlier)
+                : !earlier.assertion().isOrder() || (later.is(Assertion.Stance.APPLIES) && agree(later, earlier));
+    }
+
+    /**
+     * An end applies only to the same course. The end of an order applies only to that order, and a diagnosis that is
+     * ruled out ends only a suspicion.
+     */
+    private static <T> boolean ends(Statement<T> later, Statement<T> earlier) {
+        Assertion end = later.assertion();
+        Assertion open = earlier.assertion();
+        if (end.isOrder() || later.entry().resource().path("status").asText().equals("cancelled")) {
+            return false;
+        }
+        if (end.isRevocation() && later.entry().type().equals("Condition")) {
+            return earlier.is(Assertion.Stance.DOUBTFUL);
+        }
+        boolean isSameCourse = !open.start().isAfter(end.start())
+                && (end.isRevocation() || !end.start().isAfter(open.start()));
+        return isSameCourse && (end.kind().isEmpty() || end.kind().equals(open.kind())) && agree(later, earlier);
+    }
+
+    /** Returns whether two statements do not differ in dose, frequency or route. */
+    static <T> boolean agree(Statement<T> one, Statement<T> other) {
+        return differences(List.of(List.of(one), List.of(other))).isEmpty();
+    }
+
+    /** Returns the aspects in which groups of statements have different values. A missing value is no difference. */
+    private static <T> Set<Assertion.Aspect> differences(List<List<Statement<T>>> groups) {
+        Map<Object, Set<Assertion.Measure>> seen = new HashMap<>();
+        Set<Assertion.Aspect> found = EnumSet.noneOf(Assertion.Aspect.class);
+        for (List<Statement<T>> group : groups) {
+            group.stream()
+                    .flatMap(each -> each.assertion().measures().stream())
+                    .collect(Collectors.groupingBy(
+                            measure -> Map.entry(measure.aspect(), measure.unit()), Collectors.toSet()))
+                    .forEach((scale, values) -> {
+                        if (!seen.computeIfAbsent(scale, any -> values).equals(values)) {
+                            found.add(scale.getKey());
+                        }
+                    });
+        }
+        return found;
+    }
+}

@@ -1,5 +1,0 @@
-/**
- * Derives a provider's accounts from claims, claim responses and payments, without reading a clock or a database. Start
- * at {@link health.countersign.fhir.account.AccountBook}.
- */
-package health.countersign.fhir.account;
