@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares 1,000 subscriptions with 1,000 webhooks, and prints the times. In each group, one endpoint never responds.
- * The method is described in {@code docs/reference/performance.md}.
+ * The method is described in {@code infra/compare/README.md}.
  */
 @LongRunning
 class SubscriptionSpeedIT {
