@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
+import health.countersign.fhirapi.ClinicalCapability;
 import health.countersign.fhirapi.FhirApi;
+import health.countersign.fhirapi.FhirContext;
 import health.countersign.fhirapi.FhirSettings;
 import health.countersign.gateway.cda.DocumentAssignmentApi;
 import health.countersign.gateway.cda.DocumentsApi;
@@ -162,12 +164,12 @@ class RouteAccessTableTest {
         LocalMember self = new LocalMember(id, founding.keys(id).ring(), consortium, Ed25519.preferred());
         SharedApiDependencies member = new SharedApiDependencies(
                 self, null, new SubmissionComponents(null, null), null, null, null, null, null);
-        FhirApi fhir = new FhirApi(
-                member, Settings.of(FhirSettings.class, Map.of()), new GatewayClient(vertx, GatewayLocation.NONE));
+        FhirContext context = FhirContext.of(member, Settings.of(FhirSettings.class, Map.of()));
+        FhirApi fhir = new FhirApi(context, new GatewayClient(vertx, GatewayLocation.NONE), Optional.empty(), null);
         Router router = Router.router(vertx);
-        fhir.mountOpen(router, Optional.empty());
+        fhir.mountOpen(router);
         fhir.mount(router);
-        fhir.cdsHooks(null).mount(router, RoutingContext::next);
+        new ClinicalCapability(context, null, RoutingContext::next).mount(router);
         return router;
     }
 

@@ -82,7 +82,7 @@ class LocalIdentityProviderIT {
                 endSessionEndpoint,
                 Duration.ofHours(1));
         Router router = Router.router(vertx);
-        new RecordPage(CLINIC, Optional.of(new SmartConfiguration("local", Optional.empty(), smart))).mount(router);
+        new RecordPage(CLINIC, Optional.of(new SmartConfiguration("local", Optional.empty(), smart))).mountOpen(router);
         router.get("/v1/consortium").handler(context -> {
             callers.add(context.request().getHeader("authorization"));
             context.json(new JsonObject(folder.consortium().tree()));

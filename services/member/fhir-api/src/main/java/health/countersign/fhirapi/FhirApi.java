@@ -4,19 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.ResourceSubsetter;
 import health.countersign.fhirapi.bulk.ExportService;
 import health.countersign.fhirapi.bulk.RemovalLogMaintenance;
-import health.countersign.fhirapi.cds.CdsHooksApi;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.PageRequest;
-import health.countersign.fhirapi.term.TermsApi;
-import health.countersign.fhirapi.warning.WarningService;
-import health.countersign.fhirapi.warning.WarningsApi;
-import health.countersign.fhirapi.warning.WriteWarningChecker;
-import health.countersign.fhirapi.write.ChangeOutcomeLookup;
+import health.countersign.fhirapi.write.DuplicateCardLinkingTask;
 import health.countersign.fhirapi.write.FhirWriter;
+import health.countersign.fhirapi.write.WriteWarningSource;
+import health.countersign.member.api.Capability;
 import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.platform.auth.CdsClientAuthenticator;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.AnyOriginCorsHandler;
 import health.countersign.platform.http.ApiResponse;
@@ -31,23 +28,34 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
-/** The FHIR R4 endpoints under {@code /fhir}, and the endpoints for clinical warnings and terms. */
-public final class FhirApi {
+/**
+ * The FHIR R4 endpoints under {@code /fhir}. Mount them after those of other capabilities, because they reject every
+ * FHIR operation for which no earlier route exists.
+ */
+public final class FhirApi implements Capability {
     private final BaseDefinitionValidator validation = new BaseDefinitionValidator();
     private final SharedApiDependencies member;
     private final FhirSettings settings;
     private final FhirCallerAndParameterParser requests;
-    private final WarningService warnings;
+    private final FhirWriter writer;
     private final GatewayClient gateway;
+    private final Optional<SmartConfiguration> smart;
+    private final WriteWarningSource warnings;
 
-    public FhirApi(SharedApiDependencies member, FhirSettings settings, GatewayClient gateway) {
+    public FhirApi(
+            FhirContext context,
+            GatewayClient gateway,
+            Optional<SmartConfiguration> smart,
+            WriteWarningSource warnings) {
+        this.member = context.member();
+        this.settings = context.settings();
+        this.requests = context.requests();
+        this.writer = context.writer();
         this.gateway = gateway;
-        this.member = member;
-        this.settings = settings;
-        this.warnings = new WarningService(member.self());
-        this.requests = new FhirCallerAndParameterParser(
-                member.self().id(), settings, member.clock(), new AttachmentResponseWriter(member.files()));
+        this.smart = smart;
+        this.warnings = warnings;
     }
 
     /**
@@ -63,38 +71,36 @@ public final class FhirApi {
         return hasAttachments ? HttpServerFactory.Body.BASE64 : HttpServerFactory.Body.STANDARD;
     }
 
-    /** Loads RxNorm and HAPI's FHIR validator, if the settings enable them, and starts the background tasks. */
+    /** Loads HAPI's FHIR validator, if the settings enable it, and starts the background tasks. */
+    @Override
     public Future<Void> start(Vertx vertx) {
         new RemovalLogMaintenance(member.store(), member.clock(), settings.bulkExport()).start();
-        return warnings.start(vertx, settings.rxnormDirectory())
-                .compose(v -> validation.start(vertx, settings.validation()));
+        return validation.start(vertx, settings.validation());
     }
 
-    /** Returns the service that computes clinical warnings. */
-    public WarningService warnings() {
-        return warnings;
+    @Override
+    public void scheduleWriters(PeriodicTaskScheduler scheduler, BooleanSupplier caughtUp) {
+        new DuplicateCardLinkingTask(
+                        member.self(), member.store(), member.pipeline().submitter(), member.clock())
+                .start(scheduler);
     }
 
-    /** Returns the CDS Hooks service for the given clients. */
-    public CdsHooksApi cdsHooks(CdsClientAuthenticator clients) {
-        return new CdsHooksApi(member, warnings, clients);
-    }
-
+    @Override
     public Future<Void> stop() {
         return validation.stop();
     }
 
-    /** Mounts the endpoints that clients call before they have a token. */
-    public void mountOpen(Router router, Optional<SmartConfiguration> smart) {
+    @Override
+    public void mountOpen(Router router) {
         router.route("/fhir/*").handler(new AnyOriginCorsHandler());
         router.get("/fhir/metadata")
                 .handler(context -> gateway.isConfigured()
-                        .compose(hasGateway -> metadata(context, smart, hasGateway))
+                        .compose(hasGateway -> metadata(context, hasGateway))
                         .onFailure(context::fail));
-        router.get("/fhir/.well-known/smart-configuration").handler(context -> smart(context, smart));
+        router.get("/fhir/.well-known/smart-configuration").handler(this::smart);
     }
 
-    /** Mounts the endpoints for callers whose token has already been verified. */
+    @Override
     public void mount(Router router) {
         new SubscriptionApi(requests, gateway).mount(router);
         mountStoredResources(router);
@@ -104,20 +110,11 @@ public final class FhirApi {
         StoreExecutor store = member.store();
         AccessAuditor auditor = member.auditor();
         FhirReadAndSearchApi read = new FhirReadAndSearchApi(member.self(), store, requests, auditor);
-        FhirWriter writer = new FhirWriter(
-                member.self(),
-                store,
-                member.pipeline(),
-                member.waiters(),
-                member.clock(),
-                new ChangeOutcomeLookup(member.reports()));
         BinaryUploadService uploads = new BinaryUploadService(member.self(), store, member.files());
         new AsyncWriteStatusApi(store, requests, writer, auditor).mount(router);
         new AuditEventApi(store, requests, auditor).mount(router);
         new BulkExportApi(member.self(), store, requests, new ExportService(store, auditor, member.clock()))
                 .mount(router);
-        new WarningsApi(member.self(), store, auditor, warnings).mount(router);
-        new TermsApi(member.self(), store, member.clock()).mount(router);
         new GroupApi(store, requests, auditor).mount(router);
         new PasApi(member, requests, writer).mount(router);
         new FhirOperationsApi(store, requests, read, validation).mount(router);
@@ -137,11 +134,11 @@ public final class FhirApi {
                         member.clock(),
                         new AttachmentExtractor(store, member.files(), uploads),
                         new LargeBundleQueue<>(),
-                        new WriteWarningChecker(store, auditor, warnings))
+                        warnings)
                 .mount(router);
     }
 
-    private Future<Void> metadata(RoutingContext context, Optional<SmartConfiguration> smart, boolean hasGateway) {
+    private Future<Void> metadata(RoutingContext context, boolean hasGateway) {
         ObjectNode statement =
                 new CapabilityStatementBuilder(member.self(), settings).statement(requests.baseUrl(context), smart);
         if (hasGateway) {
@@ -153,7 +150,7 @@ public final class FhirApi {
         return FhirResponseBuilder.send(context, FhirResponseBuilder.of(200, body));
     }
 
-    private static void smart(RoutingContext context, Optional<SmartConfiguration> smart) {
+    private void smart(RoutingContext context) {
         JsonObject document = smart.map(configuration -> new JsonObject(configuration.document()))
                 .orElseThrow(() -> new ProblemException(
                         404,

@@ -16,16 +16,13 @@ import health.countersign.fhirapi.plan.EntryDecision;
 import health.countersign.fhirapi.plan.PatchToUpdateConverter;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.response.ResultBundleBuilder;
-import health.countersign.fhirapi.warning.WarningPreference;
-import health.countersign.fhirapi.warning.WriteWarningChecker;
-import health.countersign.fhirapi.warning.WriteWarnings;
-import health.countersign.fhirapi.warning.WrittenDraftFinder;
 import health.countersign.fhirapi.write.BundleExecutor;
 import health.countersign.fhirapi.write.BundleExecutor.Completion;
 import health.countersign.fhirapi.write.DerivedIdempotencyKey;
 import health.countersign.fhirapi.write.FhirWriter;
 import health.countersign.fhirapi.write.ImportGapRecorder;
 import health.countersign.fhirapi.write.PlannedBundle;
+import health.countersign.fhirapi.write.WriteWarningSource;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.repeat.AttachmentTexts;
@@ -66,7 +63,7 @@ record FhirWriteApi(
         InstantSource clock,
         AttachmentExtractor attachments,
         LargeBundleQueue<FhirWriteApi.WriteResult> queue,
-        WriteWarningChecker clinicalChecks) {
+        WriteWarningSource warningSource) {
     /** The maximum number of attempts to process a write request that conflicts with concurrent requests. */
     private static final int MAX_ATTEMPTS = 5;
 
@@ -139,10 +136,11 @@ record FhirWriteApi(
     private Future<Void> respond(RoutingContext context, WriteResult result) {
         Future<List<String>> outages =
                 result.executor().isUndecided() ? writer.outages() : Future.succeededFuture(List.of());
-        return clinicalChecks
+        return warningSource
                 .check(
-                        new WrittenDraftFinder(result.bundle(), result.plan(), result.responses()),
-                        WarningPreference.of(option -> FhirCallerAndParameterParser.prefers(context, option)),
+                        new PlannedBundle(result.bundle(), result.plan()),
+                        result.responses(),
+                        option -> FhirCallerAndParameterParser.prefers(context, option),
                         ReadModelReadyGate.isBehind(context))
                 .compose(warnings ->
                         outages.compose(names -> store.compute(() -> buildResponse(context, result, warnings, names))))
@@ -325,7 +323,7 @@ record FhirWriteApi(
     }
 
     private ApiResponse buildResponse(
-            RoutingContext context, WriteResult result, WriteWarnings warnings, List<String> outages) {
+            RoutingContext context, WriteResult result, WriteWarningSource.Warnings warnings, List<String> outages) {
         boolean minimal = result.bundle().sender().minimal();
         if (result.bundle().kind() == Kind.SINGLE) {
             ObjectNode entry = warnings.addTo(0, response(result, 0));

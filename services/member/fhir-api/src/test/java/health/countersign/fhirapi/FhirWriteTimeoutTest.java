@@ -120,7 +120,7 @@ class FhirWriteTimeoutTest {
         Submitter submitter = new Submitter(vertx, store, signer, log, waiters, () -> 0);
         SubmissionComponents pipeline = new SubmissionComponents(
                 ClaimCitationCollector.of(vertx, node.self(), store, Optional.empty(), ""), submitter);
-        return new FhirApi(
+        FhirContext context = FhirContext.of(
                 new SharedApiDependencies(
                         node.self(),
                         store,
@@ -130,8 +130,12 @@ class FhirWriteTimeoutTest {
                         new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())),
                         new AttachmentFileService(vertx, store, Optional.empty(), this::now),
                         new AccessAuditor(store, this::now)),
-                Settings.of(FhirSettings.class, Map.of()),
-                new GatewayClient(vertx, GatewayLocation.NONE));
+                Settings.of(FhirSettings.class, Map.of()));
+        return new FhirApi(
+                context,
+                new GatewayClient(vertx, GatewayLocation.NONE),
+                Optional.empty(),
+                new ClinicalCapability(context, null, null).writeWarnings());
     }
 
     private Instant now() {

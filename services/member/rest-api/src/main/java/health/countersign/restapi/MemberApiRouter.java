@@ -3,6 +3,7 @@ package health.countersign.restapi;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.ledger.Ledger;
 import health.countersign.member.amendment.EpochStartRequester;
+import health.countersign.member.api.Capability;
 import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.audit.AccessAuditor;
@@ -31,7 +32,8 @@ public record MemberApiRouter(
         Ledger ledger,
         EpochStartRequester amendments,
         InstallationReporters installation,
-        GatewayClient gateway) {
+        GatewayClient gateway)
+        implements Capability {
     private static final SwaggerUiHandler PAGE = new SwaggerUiHandler(document());
     /** The number of store threads that citations and visit searches may occupy. Clinical work gets the others. */
     private static final int MAX_BILLING_QUERIES = 2;
@@ -60,14 +62,14 @@ public record MemberApiRouter(
         PAGE.mount(router);
     }
 
-    /** Mounts the endpoints that need no token. */
+    @Override
     public void mountOpen(Router router) {
         proofApi().mountOpen(router);
         amendmentApi().mountOpen(router);
         ChangeStatusLookupApi.mountOpen(router);
     }
 
-    /** Mounts the endpoints for callers whose token has already been verified. */
+    @Override
     public void mount(Router router) {
         LocalMember self = context.self();
         StoreExecutor store = context.store();

@@ -94,7 +94,7 @@ public final class MemberVerticle extends VerticleBase {
                                         self.id(),
                                         platform.clock(),
                                         NativeCryptoProviderLoader.of("Signature", "SHA384withECDSA"))
-                                .compose(cdsClients -> serve(createMember(self), authenticator, cdsClients)))
+                                .compose(cdsClients -> serve(createMember(self, cdsClients), authenticator)))
                         .compose(v -> createTopics(self.document().lanes())))
                 .compose(v -> member.start());
     }
@@ -124,7 +124,7 @@ public final class MemberVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         if (member != null) {
-            member.endWaiting();
+            member.protocol().endWaiting();
         }
         return logFailure(server == null ? Future.succeededFuture() : HttpServerFactory.stop(server))
                 .compose(v -> logFailure(member == null ? Future.succeededFuture() : stopMember(member)))
@@ -173,14 +173,14 @@ public final class MemberVerticle extends VerticleBase {
         return self;
     }
 
-    private MemberServiceRuntime createMember(LocalMember self) {
+    private MemberServiceRuntime createMember(LocalMember self, CdsClientAuthenticator cdsClients) {
         tracer = platform.tracer(settings, settings.organization().value());
         log = platform.log(vertx, settings.kafka());
         platform.health()
                 .addRequired(
                         VIEW,
                         "The service is still loading changes from other organizations.",
-                        () -> member.readiness().state() == ReadModelReadiness.State.FILLING
+                        () -> member.protocol().readiness().state() == ReadModelReadiness.State.FILLING
                                 ? Future.failedFuture(
                                         "the local database has not caught up with Kafka and the ledger yet")
                                 : Future.succeededFuture());
@@ -190,21 +190,24 @@ public final class MemberVerticle extends VerticleBase {
                 .addOptional(
                         "log",
                         "Kafka is unavailable or denies access to this service.",
-                        () -> log.available().compose(v -> member.verifyKafkaCluster()))
+                        () -> log.available().compose(v -> member.protocol().verifyKafkaCluster()))
                 .addOptional(
                         "ledger",
                         "The ledger is unavailable.",
-                        () -> ledger.checkHealth(first).compose(v -> member.verifyLedgerContinuity()))
+                        () -> ledger.checkHealth(first)
+                                .compose(v -> member.protocol().verifyLedgerContinuity()))
                 .addOptional(
                         "membership",
                         "This service cannot sign: its organization is not a consortium member, its keys"
                                 + " are missing, or it needs an upgrade.",
-                        () -> vertx.executeBlocking(() -> member.signingProblem(), false)
+                        () -> vertx.executeBlocking(() -> member.protocol().signingProblem(), false)
                                 .compose(problem ->
                                         problem.map(Future::<Void>failedFuture).orElseGet(Future::succeededFuture)));
 
-        member = new MemberServiceRuntime(vertx, self, rules, dependencies(self), tracer);
-        report(member.missingData());
+        MemberServiceRuntime.SignIn signIn =
+                new MemberServiceRuntime.SignIn(SmartConfiguration.of(settings.auth()), cdsClients);
+        member = new MemberServiceRuntime(vertx, self, rules, dependencies(self), signIn, tracer);
+        report(member.protocol().missingData());
         return member;
     }
 
@@ -233,17 +236,15 @@ public final class MemberVerticle extends VerticleBase {
                 platform.health()::outages);
     }
 
-    private Future<HttpServer> serve(
-            MemberServiceRuntime member, Authenticator authenticator, CdsClientAuthenticator cdsClients) {
+    private Future<HttpServer> serve(MemberServiceRuntime member, Authenticator authenticator) {
         platform.reportCertificate(vertx, "http", settings.http().certificate());
         // Loading the API description and bundling the record page would block the event loop.
-        return vertx.executeBlocking(() -> createRouter(member, authenticator, cdsClients))
+        return vertx.executeBlocking(() -> createRouter(member, authenticator))
                 .compose(router -> HttpServerFactory.serve(vertx, router, settings.http()))
                 .onSuccess(listening -> server = listening);
     }
 
-    private Router createRouter(
-            MemberServiceRuntime member, Authenticator authenticator, CdsClientAuthenticator cdsClients) {
+    private Router createRouter(MemberServiceRuntime member, Authenticator authenticator) {
         Router router = HttpServerFactory.router(
                 vertx,
                 settings.http(),
@@ -251,16 +252,16 @@ public final class MemberVerticle extends VerticleBase {
                 platform.health()::outages,
                 FhirApi::body);
         RequestSpan.mount(router, tracer);
-        member.mountOpen(router, SmartConfiguration.of(settings.auth()));
+        member.mountOpen(router);
         platform.health().addInformational("issuers", authenticator::available);
         authenticator.followAmendments(member.endpoints());
         BearerAuthHandler bearer = new BearerAuthHandler(authenticator);
-        ReadModelReadyGate readinessHandler = new ReadModelReadyGate(member.readiness());
+        ReadModelReadyGate readinessHandler =
+                new ReadModelReadyGate(member.protocol().readiness());
         SamePatientHandler samePatient = new SamePatientHandler(member::isSamePerson);
         router.route("/v1/*").handler(bearer).handler(readinessHandler).handler(samePatient);
         router.route("/fhir/*").handler(bearer).handler(readinessHandler).handler(samePatient);
         member.mount(router);
-        member.cdsHooks(cdsClients).mount(router, readinessHandler);
         return router;
     }
 

@@ -3,7 +3,9 @@ package health.countersign.server;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
+import health.countersign.fhirapi.ClinicalCapability;
 import health.countersign.fhirapi.FhirApi;
+import health.countersign.fhirapi.FhirContext;
 import health.countersign.fhirapi.FhirSettings;
 import health.countersign.ledger.Ed25519;
 import health.countersign.member.identity.LocalMember;
@@ -15,6 +17,7 @@ import health.countersign.platform.settings.Settings;
 import health.countersign.restapi.MemberApiRouter;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,11 +38,10 @@ class ReleasedRoutesTest {
         MemberApiRouter api = ApiDocumentTest.api(hospital());
         api.mountOpen(router);
         api.mount(router);
-        FhirApi fhir = new FhirApi(
-                api.context(),
-                Settings.of(FhirSettings.class, Map.of()),
-                new GatewayClient(vertx, GatewayLocation.NONE));
-        fhir.mountOpen(router, Optional.empty());
+        FhirContext context = FhirContext.of(api.context(), Settings.of(FhirSettings.class, Map.of()));
+        new ClinicalCapability(context, null, RoutingContext::next).mount(router);
+        FhirApi fhir = new FhirApi(context, new GatewayClient(vertx, GatewayLocation.NONE), Optional.empty(), null);
+        fhir.mountOpen(router);
         fhir.mount(router);
 
         ReleasedApiBaseline.check("routes-organization.txt", ApiRouteLister.mounted(router));

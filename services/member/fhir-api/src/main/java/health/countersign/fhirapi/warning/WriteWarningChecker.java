@@ -1,12 +1,15 @@
 package health.countersign.fhirapi.warning;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.chart.warning.ClinicalWarning;
 import health.countersign.chart.warning.Level;
 import health.countersign.chart.warning.WarningKind;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhirapi.plan.BundleRequest;
+import health.countersign.fhirapi.write.PlannedBundle;
+import health.countersign.fhirapi.write.WriteWarningSource;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.runtime.StoreExecutor;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks the orders and measurements of a FHIR write after they were written. A check never fails the write. */
-public record WriteWarningChecker(StoreExecutor store, AccessAuditor auditor, WarningService warnings) {
+public record WriteWarningChecker(StoreExecutor store, AccessAuditor auditor, WarningService warnings)
+        implements WriteWarningSource {
     /** A Bundle with more entries is an import of history, which the check must not slow down. */
     static final int MAX_ENTRIES = 200;
 
@@ -36,6 +41,15 @@ public record WriteWarningChecker(StoreExecutor store, AccessAuditor auditor, Wa
     static final int MAX_CARDS = 50;
 
     private static final Logger LOG = LoggerFactory.getLogger(WriteWarningChecker.class);
+
+    @Override
+    public Future<WriteWarnings> check(
+            PlannedBundle planned, Map<Integer, ObjectNode> responses, Predicate<String> prefers, boolean isBehind) {
+        return check(
+                new WrittenDraftFinder(planned.request(), planned.plan(), responses),
+                WarningPreference.of(prefers),
+                isBehind);
+    }
 
     /**
      * Returns the warnings of a request, after recording in the audit log what they disclose. If the check or the audit

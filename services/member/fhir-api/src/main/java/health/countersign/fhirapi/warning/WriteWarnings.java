@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.chart.warning.ClinicalWarning;
 import health.countersign.chart.warning.WarningIssues;
 import health.countersign.domain.CardId;
+import health.countersign.fhirapi.write.WriteWarningSource;
 import health.countersign.member.label.LabelNotice;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -20,17 +21,18 @@ import java.util.stream.Collectors;
  * @param disclosedCards the cards about which the warnings disclose something
  */
 public record WriteWarnings(
-        Map<Integer, List<ClinicalWarning<CurrentResourceVersion>>> byIndex, Set<CardId> disclosedCards) {
+        Map<Integer, List<ClinicalWarning<CurrentResourceVersion>>> byIndex, Set<CardId> disclosedCards)
+        implements WriteWarningSource.Warnings {
     static final WriteWarnings NONE = new WriteWarnings(Map.of(), Set.of());
 
     private static final String HEADER = "warning";
 
-    /** Returns whether a Bundle entry has any warning. */
+    @Override
     public boolean concern(int index) {
         return !of(index).isEmpty();
     }
 
-    /** Returns a response entry with its warnings after any other issues. The argument is not modified. */
+    @Override
     public ObjectNode addTo(int index, ObjectNode response) {
         if (!concern(index)) {
             return response;
@@ -43,10 +45,8 @@ public record WriteWarnings(
         return copy;
     }
 
-    /**
-     * Announces the warnings of a single resource in the header {@code Warning}. The header has only their kinds,
-     * because proxies log headers.
-     */
+    /** The header has only the kinds of the warnings, because proxies log headers. */
+    @Override
     public ApiResponse addHeader(ApiResponse response) {
         if (!concern(0)) {
             return response;

@@ -8,6 +8,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.fhirapi.FhirApi;
+import health.countersign.fhirapi.FhirContext;
 import health.countersign.fhirapi.FhirSettings;
 import health.countersign.fhirapi.response.OperationOutcomeFormatter;
 import health.countersign.member.InMemoryConsortium;
@@ -105,9 +106,10 @@ abstract class BulkExportFixture extends InMemoryConsortiumTestBase {
                 new AttachmentFileService(vertx, store, Optional.empty(), clock),
                 new AccessAuditor(store, clock));
         FhirApi api = new FhirApi(
-                member,
-                Settings.of(FhirSettings.class, Map.of("bulk-export", bulkExport)),
-                new GatewayClient(vertx, GatewayLocation.NONE));
+                FhirContext.of(member, Settings.of(FhirSettings.class, Map.of("bulk-export", bulkExport))),
+                new GatewayClient(vertx, GatewayLocation.NONE),
+                Optional.empty(),
+                null);
         api.start(vertx).await();
         AuthSettings auth = SingleIssuerSettingsFactory.auth("api", ISSUER, directory.resolve("jwks.json"));
         HttpSettings http = Settings.of(HttpSettings.class, Map.of("host", "127.0.0.1", "port", 0));
@@ -117,7 +119,7 @@ abstract class BulkExportFixture extends InMemoryConsortiumTestBase {
                 Map.of("/fhir", new OperationOutcomeFormatter()),
                 () -> Future.succeededFuture(List.of()),
                 FhirApi::body);
-        api.mountOpen(router, Optional.empty());
+        api.mountOpen(router);
         router.route("/fhir/*")
                 .handler(new BearerAuthHandler(
                         Authenticator.open(vertx, auth, InstantSource.system()).await()));

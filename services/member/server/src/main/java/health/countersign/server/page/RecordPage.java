@@ -1,6 +1,7 @@
 package health.countersign.server.page;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.api.Capability;
 import health.countersign.platform.auth.BrowserSignInConfiguration;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.platform.http.ApiResponse;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * Serves the web page for viewing patient records at {@code /record/}. Its static files contain no patient data; data
  * is available only with a token.
  */
-public final class RecordPage {
+public final class RecordPage implements Capability {
     private static final String NPM = "org.webjars.npm";
     private static final String DEFAULT_SCOPE = "cards:read cards:write emergency:request";
 
@@ -53,7 +54,8 @@ public final class RecordPage {
                 .with("app.css", PageBundler.styles(all.files(), "app.css"));
     }
 
-    public void mount(Router router) {
+    @Override
+    public void mountOpen(Router router) {
         router.get("/").handler(context -> redirect(context, "record/"));
         router.get("/record/").handler(context -> files.send(context, ""));
         router.get("/record").handler(context -> redirect(context, "record/"));

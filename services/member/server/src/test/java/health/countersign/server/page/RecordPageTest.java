@@ -194,7 +194,7 @@ class RecordPageTest {
 
     private void serve(Vertx vertx, Optional<SmartConfiguration> smart) throws Exception {
         Router router = HttpServerFactory.router(vertx, Settings.of(HttpSettings.class, Map.of("port", 0)));
-        new RecordPage(CLINIC, smart).mount(router);
+        new RecordPage(CLINIC, smart).mountOpen(router);
         HttpServer server =
                 await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
         client = WebClient.create(
