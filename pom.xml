@@ -38,6 +38,7 @@
     <module>services/member/core</module>
     <module>services/member/rest-api</module>
     <module>services/member/fhir-api</module>
+    <module>services/member/page</module>
     <module>services/member/server</module>
     <module>services/medical</module>
     <module>services/billing</module>
@@ -320,6 +321,17 @@
           <groupId>health.countersign</groupId>
           <artifactId>countersign-fhir-api</artifactId>
           <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>health.countersign</groupId>
+          <artifactId>countersign-page</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>health.countersign</groupId>
+          <artifactId>countersign-page</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
         </dependency>
         <dependency>
           <groupId>health.countersign</groupId>

@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>countersign-server</artifactId>
-  <name>Countersign: member server and record page</name>
+  <name>Countersign: member server</name>
 
   <properties>
     <!-- The integration tests run in infra/integration, so that dependent modules do not wait for them. -->
@@ -29,30 +29,19 @@
       <groupId>health.countersign</groupId>
       <artifactId>countersign-fhir-api</artifactId>
     </dependency>
-    <!-- JavaScript libraries of the record page -->
     <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>js-sha256</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>js-sha3</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>pdfjs-dist</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>qr-creator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-page</artifactId>
     </dependency>
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-member</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-page</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

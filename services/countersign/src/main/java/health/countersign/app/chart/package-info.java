@@ -1,5 +1,5 @@
 /**
  * Formats a patient's record for the terminal. It shows the same information as the web page for records ({@code
- * services/member/server/src/main/resources/record}).
+ * services/member/page/src/main/resources/record}).
  */
 package health.countersign.app.chart;

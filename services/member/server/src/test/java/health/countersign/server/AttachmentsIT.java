@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Digest;
-import health.countersign.server.page.NodeJsModuleRunner;
+import health.countersign.page.NodeJsModuleRunner;
 import health.countersign.store.content.AttachmentReference;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

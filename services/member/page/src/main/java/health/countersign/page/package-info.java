@@ -1,2 +1,2 @@
 /** The web page that shows a patient record in a browser: its static files and its sign-in settings. */
-package health.countersign.server.page;
+package health.countersign.page;

@@ -1,4 +1,4 @@
-package health.countersign.server.page;
+package health.countersign.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package health.countersign.server.page;
+package health.countersign.page;
 
 import static health.countersign.ledger.LedgerConsortiumFixture.CLINIC;
 import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_A;

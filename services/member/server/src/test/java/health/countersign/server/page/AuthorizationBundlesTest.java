@@ -2,6 +2,7 @@ package health.countersign.server.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.page.NodeJsModuleRunner;
 import health.countersign.processes.LongRunning;
 import health.countersign.server.PasProfileValidator;
 import java.nio.file.Path;
@@ -9,15 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the tests of the JavaScript modules for prior authorizations. */
-class AuthorizationModulesTest {
-    @Test
-    void requestsAndDecisionsHaveTheEnteredValues(@TempDir Path directory) throws Exception {
-        assertThat(NodeJsModuleRunner.withVerifier(directory, "authorization.mjs")
-                        .run("authorization.mjs", List.of()))
-                .contains("fail 0");
-    }
-
+/** Validates the requests and decisions that the record page builds for prior authorizations. */
+class AuthorizationBundlesTest {
     @Test
     @LongRunning
     void requestsAndDecisionsConformToThePasProfiles(@TempDir Path directory) throws Exception {

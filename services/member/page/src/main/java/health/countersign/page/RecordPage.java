@@ -1,4 +1,4 @@
-package health.countersign.server.page;
+package health.countersign.page;
 
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.api.Capability;

@@ -1,4 +1,4 @@
-package health.countersign.server.page;
+package health.countersign.page;
 
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;

@@ -1,4 +1,4 @@
-package health.countersign.server.page;
+package health.countersign.page;
 
 import health.countersign.platform.http.WebFile;
 import io.vertx.core.buffer.Buffer;
