@@ -7,7 +7,7 @@ export class Consortium {
   constructor(file, amendments) {
     const documents = [file, ...amendments].map((each) => each.document);
     this.document = documents.at(-1);
-    /** Whether a Consent can have an effect: docs/privacy/guide.md. */
+    /** Whether a Consent can have an effect: docs/privacy/reference.md. */
     this.enforcesConsent = this.document.organizations.every(({ id }) => this.reads(id, 'consent'));
     /** Also those that have left: what they wrote stays. */
     this.organizations = new Map(documents.flatMap((document) => document.organizations).map((each) => [each.id, each]));

@@ -1,5 +1,5 @@
 // In an emergency whoever looks says why. The service then does not wait for its record of reads, the patient is told,
-// and a card of other organizations is fetched: docs/privacy/guide.md, "In an emergency".
+// and a card of other organizations is fetched: docs/privacy/guide.md, "Open a record in an emergency".
 
 import { EMERGENCY_PURPOSE } from './consent-terms.js';
 import { DemographicsFields } from './demographics.js';
