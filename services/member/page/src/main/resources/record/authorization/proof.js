@@ -1,4 +1,4 @@
-// Exports the requests, decisions, bills and denials of one authorization as an excerpt (ADR 65).
+// Exports the requests, decisions, bills and denials of one authorization as an excerpt (ADR 14).
 
 import { buildExcerpt } from '../download/excerpt.js';
 import { globalId } from '../hashes.js';

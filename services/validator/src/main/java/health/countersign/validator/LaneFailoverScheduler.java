@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Releases this process's lanes to the other validators while its ledger nodes do not work (ADR 76). The last validator
+ * Releases this process's lanes to the other validators while its ledger nodes do not work (ADR 18). The last validator
  * never releases its lanes, so changes are still decided while the whole ledger is unavailable.
  *
  * <p>Use this class from the verticle's context only.

@@ -9,6 +9,10 @@ import java.util.concurrent.ThreadLocalRandom;
  * The ids that place a span in a trace. The ids of a change's root span are derived from the change id, so that
  * programs need not exchange or store a trace context.
  *
+ * <p>A context in Kafka headers would not work, because one record concerns many changes and a ledger transaction has
+ * no headers. It would also let other organizations see a caller's trace id and control our sampling. The cost is a
+ * flat trace: every span is a child of the root, and links connect requests and resubmissions.
+ *
  * @param traceId 32 hex digits
  * @param spanId 16 hex digits
  * @param parentId the id of the parent span in the same trace; empty for a root span

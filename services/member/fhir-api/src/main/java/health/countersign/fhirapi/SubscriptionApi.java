@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Forwards {@code /fhir/Subscription} to the organization's gateway with the caller's token (ADR 62). The gateway
+ * Forwards {@code /fhir/Subscription} to the organization's gateway with the caller's token (ADR 66). The gateway
  * repeats the access check. It also checks the scopes for a subscription's topic, which only the gateway knows.
  */
 record SubscriptionApi(FhirCallerAndParameterParser requests, GatewayClient gateway) {

@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /**
  * Forwards requests about stored messages to the organization's gateway, so that browsers need no access to the gateway
- * (ADR 62). A request keeps the caller's token. The gateway checks that token again and records reads in the audit log.
+ * (ADR 66). A request keeps the caller's token. The gateway checks that token again and records reads in the audit log.
  */
 record GatewayMessagesApi(LocalMember self, GatewayClient gateway) {
     private static final String PATH = "/v1/gateway/messages";

@@ -14,7 +14,7 @@ import java.util.UUID;
 
 /**
  * Translates IN1 segments into the coverages that the patient presented. Only an insurer is allowed to write a Coverage
- * entry, so these coverages are contained in the Patient (ADR 55).
+ * entry, so these coverages are contained in the Patient (ADR 59).
  */
 final class CoverageMapper {
     private static final String EXTENSION = "https://countersign.health/fhir/StructureDefinition/presented-coverage";

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Decides which parties store an escrow copy of a change. They cannot decrypt the copy, but they return it to an author
- * that has lost its data. See ADR 97.
+ * that has lost its data. See ADR 50.
  */
 public record EscrowPolicy(LocalMember self) {
 
