@@ -1,4 +1,4 @@
-# Default values of the Countersign chart. README.md describes every value.
+# Default values of the Countersign chart. README.md lists every value.
 # Values never contain secrets or the consortium document. They name the Secrets and the ConfigMap that hold them.
 
 # The organizations that this release serves, with one entry each. A release usually serves one organization.
