@@ -38,6 +38,7 @@
     <module>services/member/core</module>
     <module>services/member/rest-api</module>
     <module>services/member/fhir-api</module>
+    <module>services/member/clinical</module>
     <module>services/member/page</module>
     <module>services/member/server</module>
     <module>services/medical</module>
@@ -320,6 +321,17 @@
         <dependency>
           <groupId>health.countersign</groupId>
           <artifactId>countersign-fhir-api</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>health.countersign</groupId>
+          <artifactId>countersign-fhir-api</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>health.countersign</groupId>
+          <artifactId>countersign-clinical</artifactId>
           <version>${project.version}</version>
         </dependency>
         <dependency>

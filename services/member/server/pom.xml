@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>health.countersign</groupId>
+      <artifactId>countersign-clinical</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
       <artifactId>countersign-page</artifactId>
     </dependency>
     <dependency>

@@ -24,7 +24,7 @@ public record ClinicalWarning<T>(
     }
 
     /** Shortens a text to a number of UTF-16 units, without splitting a character or leaving an isolate open. */
-    static String shorten(String text, int maxLength) {
+    public static String shorten(String text, int maxLength) {
         if (text.length() <= maxLength) {
             return text;
         }

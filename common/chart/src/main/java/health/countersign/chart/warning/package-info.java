@@ -1,5 +1,5 @@
 /**
- * Computes clinical warnings from one patient's reconciled record: allergies, duplicate orders, impossible quantities
- * and emergency vital signs. Start with {@link health.countersign.chart.warning.WarningEvaluator}.
+ * The form in which the member service reports a clinical warning, and in which the gateway and the CLI read it. The
+ * checks that produce the warnings are in {@code services/member/clinical}.
  */
 package health.countersign.chart.warning;

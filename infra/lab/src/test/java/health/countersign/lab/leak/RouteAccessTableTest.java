@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import health.countersign.clinical.ClinicalCapability;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhirapi.ClinicalCapability;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.FhirContext;
 import health.countersign.fhirapi.FhirSettings;
@@ -165,11 +165,17 @@ class RouteAccessTableTest {
         SharedApiDependencies member = new SharedApiDependencies(
                 self, null, new SubmissionComponents(null, null), null, null, null, null, null);
         FhirContext context = FhirContext.of(member, Settings.of(FhirSettings.class, Map.of()));
-        FhirApi fhir = new FhirApi(context, new GatewayClient(vertx, GatewayLocation.NONE), Optional.empty(), null);
+        ClinicalCapability clinical = new ClinicalCapability(context, null, RoutingContext::next);
+        FhirApi fhir = new FhirApi(
+                context,
+                new GatewayClient(vertx, GatewayLocation.NONE),
+                Optional.empty(),
+                null,
+                clinical.searchOperations());
         Router router = Router.router(vertx);
         fhir.mountOpen(router);
         fhir.mount(router);
-        new ClinicalCapability(context, null, RoutingContext::next).mount(router);
+        clinical.mount(router);
         return router;
     }
 

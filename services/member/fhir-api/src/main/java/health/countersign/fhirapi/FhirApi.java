@@ -6,6 +6,7 @@ import health.countersign.fhirapi.bulk.ExportService;
 import health.countersign.fhirapi.bulk.RemovalLogMaintenance;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.PageRequest;
+import health.countersign.fhirapi.search.SearchOperation;
 import health.countersign.fhirapi.write.DuplicateCardLinkingTask;
 import health.countersign.fhirapi.write.FhirWriter;
 import health.countersign.fhirapi.write.WriteWarningSource;
@@ -27,6 +28,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -43,12 +45,14 @@ public final class FhirApi implements Capability {
     private final GatewayClient gateway;
     private final Optional<SmartConfiguration> smart;
     private final WriteWarningSource warnings;
+    private final List<SearchOperation> operations;
 
     public FhirApi(
             FhirContext context,
             GatewayClient gateway,
             Optional<SmartConfiguration> smart,
-            WriteWarningSource warnings) {
+            WriteWarningSource warnings,
+            List<SearchOperation> operations) {
         this.member = context.member();
         this.settings = context.settings();
         this.requests = context.requests();
@@ -56,6 +60,7 @@ public final class FhirApi implements Capability {
         this.gateway = gateway;
         this.smart = smart;
         this.warnings = warnings;
+        this.operations = List.copyOf(operations);
     }
 
     /**
@@ -109,7 +114,7 @@ public final class FhirApi implements Capability {
     private void mountStoredResources(Router router) {
         StoreExecutor store = member.store();
         AccessAuditor auditor = member.auditor();
-        FhirReadAndSearchApi read = new FhirReadAndSearchApi(member.self(), store, requests, auditor);
+        FhirReadAndSearchApi read = new FhirReadAndSearchApi(member.self(), store, requests, auditor, operations);
         BinaryUploadService uploads = new BinaryUploadService(member.self(), store, member.files());
         new AsyncWriteStatusApi(store, requests, writer, auditor).mount(router);
         new AuditEventApi(store, requests, auditor).mount(router);

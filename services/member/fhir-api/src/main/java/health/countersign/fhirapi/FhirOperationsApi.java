@@ -38,13 +38,12 @@ record FhirOperationsApi(
 
     void mount(Router router) {
         MatchApi matches = new MatchApi(reads.self(), store, requests, reads.auditor());
+        List<String> readRoutes = Stream.concat(
+                        Stream.of("Patient/:id/$everything", "Observation/$lastn", ":type/:id/$meta"),
+                        reads.operations().stream().flatMap(operation -> operation.routes().stream()))
+                .toList();
         for (String dollar : List.of("$", "%24")) {
-            for (String path : List.of(
-                    "Patient/:id/$everything",
-                    "Patient/:id/$summary",
-                    "Patient/$summary",
-                    "Observation/$lastn",
-                    ":type/:id/$meta")) {
+            for (String path : readRoutes) {
                 router.get("/fhir/" + path.replace("$", dollar)).handler(this::read);
                 router.post("/fhir/" + path.replace("$", dollar)).handler(this::read);
             }

@@ -5,6 +5,7 @@ import health.countersign.fhirapi.plan.BundleResponseEntryBuilder;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
+import health.countersign.fhirapi.search.SearchOperation;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.member.access.ResourceAccessPolicy;
@@ -30,7 +31,11 @@ import java.util.Optional;
 
 /** The FHIR read and search endpoints. Every response with patient data is audited before it is sent. */
 public record FhirReadAndSearchApi(
-        LocalMember self, StoreExecutor store, FhirCallerAndParameterParser requests, AccessAuditor auditor) {
+        LocalMember self,
+        StoreExecutor store,
+        FhirCallerAndParameterParser requests,
+        AccessAuditor auditor,
+        List<SearchOperation> operations) {
     /** The prefix that marks an action in the access audit log as a FHIR request. */
     static final String AUDIT_PREFIX = "fhir ";
 
@@ -52,7 +57,10 @@ public record FhirReadAndSearchApi(
         boolean searches = context.request().method().equals(HttpMethod.POST)
                 && path.get(1).equals("_search");
         ReadRequest request = ReadRequest.of(
-                searches ? path.subList(0, 1) : path, parameters, FhirCallerAndParameterParser.isLenient(context));
+                operations,
+                searches ? path.subList(0, 1) : path,
+                parameters,
+                FhirCallerAndParameterParser.isLenient(context));
         OrganizationDataVisibility searchVisibility =
                 OrganizationDataVisibility.of(self, ReadModelReadyGate.isBehind(context));
         String ifNoneMatch = context.request().getHeader("if-none-match");
@@ -75,7 +83,10 @@ public record FhirReadAndSearchApi(
     Future<ObjectNode> entry(Caller caller, String baseUrl, String url, Optional<String> purpose) {
         String[] parts = url.split("\\?", 2);
         ReadRequest request = ReadRequest.of(
-                SearchQuery.path(parts[0]), SearchQuery.parameters(parts.length > 1 ? parts[1] : ""), false);
+                operations,
+                SearchQuery.path(parts[0]),
+                SearchQuery.parameters(parts.length > 1 ? parts[1] : ""),
+                false);
         BundleResponseEntryBuilder responses = new BundleResponseEntryBuilder(baseUrl);
         return read(caller, request, OrganizationDataVisibility.of(self, false), baseUrl, purpose, Cancellation.NEVER)
                 .map(result -> result.resource()

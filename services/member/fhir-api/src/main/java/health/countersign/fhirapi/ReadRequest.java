@@ -10,8 +10,8 @@ import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.fhirapi.response.UnsupportedInteractionCheck;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.PageRequest;
+import health.countersign.fhirapi.search.SearchOperation;
 import health.countersign.fhirapi.search.SearchQuery;
-import health.countersign.fhirapi.summary.SummaryRequest;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -46,6 +46,22 @@ record ReadRequest(String path, SmartScopeOperation permission, Function<FhirRea
         }
     }
 
+    /** Parses a read request that may name an operation of a capability. */
+    static ReadRequest of(
+            List<SearchOperation> operations,
+            List<String> path,
+            List<Map.Entry<String, String>> parameters,
+            boolean lenient) {
+        return operations.stream()
+                .flatMap(operation -> operation.parse(path, parameters).stream())
+                .findFirst()
+                .map(request -> new ReadRequest(
+                        request.auditPath(),
+                        SmartScopeOperation.SEARCH,
+                        request.action().andThen(Result::of)))
+                .orElseGet(() -> of(path, parameters, lenient));
+    }
+
     /**
      * Parses a read request.
      *
@@ -64,11 +80,6 @@ record ReadRequest(String path, SmartScopeOperation permission, Function<FhirRea
                     text,
                     SmartScopeOperation.SEARCH,
                     everything(path.get(1), parameters).andThen(Result::of));
-        }
-        if (SummaryRequest.matches(path)) {
-            SummaryRequest summary = SummaryRequest.of(path, parameters);
-            return new ReadRequest(
-                    summary.auditPath(), SmartScopeOperation.SEARCH, reader -> Result.of(summary.run(reader)));
         }
         if (path.size() == 3 && path.get(2).equals("$meta")) {
             UnsupportedInteractionCheck.requireSupported(type);

@@ -20,6 +20,7 @@ import health.countersign.fhirapi.plan.RequestedResourceWrite;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
+import health.countersign.fhirapi.search.SearchOperation;
 import health.countersign.fhirapi.search.SearchQuery;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.card.PayerAudience;
@@ -52,12 +53,12 @@ import java.util.function.BiFunction;
  * committed unless a member refuses it.
  */
 public final class BundleTestDriver implements AutoCloseable {
-    static final String BASE = "https://records.example.org/fhir";
+    public static final String BASE = "https://records.example.org/fhir";
     private static final Set<String> SCOPES = Set.of("cards:read", "cards:write");
 
     private final InMemoryConsortium consortium;
 
-    BundleTestDriver(Path directory) throws Exception {
+    public BundleTestDriver(Path directory) throws Exception {
         this.consortium = new InMemoryConsortium(directory);
     }
 
@@ -71,7 +72,7 @@ public final class BundleTestDriver implements AutoCloseable {
     }
 
     /** Returns a default sender of the given organization. */
-    Sender sender(String organization) {
+    public Sender sender(String organization) {
         Caller caller = new Caller(consortium.member(organization).self().id(), SCOPES, "feed", Instant.now());
         return new Sender(
                 caller,
@@ -128,7 +129,7 @@ public final class BundleTestDriver implements AutoCloseable {
                 Cancellation.NEVER);
     }
 
-    List<String> send(String organization, List<ObjectNode> entries) {
+    public List<String> send(String organization, List<ObjectNode> entries) {
         return send(sender(organization), entries);
     }
 
@@ -147,7 +148,7 @@ public final class BundleTestDriver implements AutoCloseable {
     }
 
     /** Sends a Bundle of any type, and returns the same results as {@link #send(Sender, List)}. */
-    List<String> send(BundleRequest bundle) {
+    public List<String> send(BundleRequest bundle) {
         return write(bundle.sender(), plan(bundle));
     }
 
@@ -194,7 +195,7 @@ public final class BundleTestDriver implements AutoCloseable {
         return plan(BundleRequest.read(sender, FhirJsonCodec.bytes(batch)));
     }
 
-    BundlePlan plan(BundleRequest bundle) {
+    public BundlePlan plan(BundleRequest bundle) {
         String organization = bundle.sender().caller().organization().value();
         return consortium
                 .member(organization)
@@ -317,7 +318,7 @@ public final class BundleTestDriver implements AutoCloseable {
         return request("POST", fullUrl, resource, resource.path("resourceType").asText());
     }
 
-    static ObjectNode request(String method, String fullUrl, JsonNode resource, String url) {
+    public static ObjectNode request(String method, String fullUrl, JsonNode resource, String url) {
         ObjectNode entry = JsonNodeFactory.instance.objectNode();
         if (!fullUrl.isEmpty()) {
             entry.put("fullUrl", fullUrl);
@@ -332,10 +333,14 @@ public final class BundleTestDriver implements AutoCloseable {
     }
 
     /** Runs a FHIR read or search at one member. */
-    static FhirReader.Page get(InMemoryConsortium.MemberNode member, Caller caller, String url) {
+    public static FhirReader.Page get(
+            InMemoryConsortium.MemberNode member, Caller caller, String url, SearchOperation... operations) {
         String[] parts = url.split("\\?", 2);
         ReadRequest request = ReadRequest.of(
-                SearchQuery.path(parts[0]), SearchQuery.parameters(parts.length > 1 ? parts[1] : ""), false);
+                List.of(operations),
+                SearchQuery.path(parts[0]),
+                SearchQuery.parameters(parts.length > 1 ? parts[1] : ""),
+                false);
         OrganizationDataVisibility visibility = OrganizationDataVisibility.of(member.self(), false);
         return member.read(session -> request.action()
                         .apply(FhirReadAndSearchApi.reader(session, caller, request.permission(), visibility, BASE)))

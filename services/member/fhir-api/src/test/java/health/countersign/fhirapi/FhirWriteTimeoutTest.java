@@ -5,7 +5,9 @@ import static health.countersign.platform.http.JsonTemplates.textAt;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.OrganizationId;
+import health.countersign.fhirapi.write.WriteWarningSource;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.access.ApiScopes;
@@ -26,6 +28,7 @@ import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.GatewayLocation;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.SingleIssuerSettingsFactory;
+import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.GatewayClient;
 import health.countersign.platform.http.HttpServerFactory;
@@ -135,7 +138,8 @@ class FhirWriteTimeoutTest {
                 context,
                 new GatewayClient(vertx, GatewayLocation.NONE),
                 Optional.empty(),
-                new ClinicalCapability(context, null, null).writeWarnings());
+                (planned, responses, prefers, isBehind) -> Future.succeededFuture(new NoWarnings()),
+                List.of());
     }
 
     private Instant now() {
@@ -263,5 +267,22 @@ class FhirWriteTimeoutTest {
                 "{resourceType: 'Bundle', type: ?, entry: [{resource: ?, request: {method: 'POST', url: 'Patient'}}]}",
                 type,
                 patient());
+    }
+
+    private static final class NoWarnings implements WriteWarningSource.Warnings {
+        @Override
+        public boolean concern(int index) {
+            return false;
+        }
+
+        @Override
+        public ObjectNode addTo(int index, ObjectNode response) {
+            return response;
+        }
+
+        @Override
+        public ApiResponse addHeader(ApiResponse response) {
+            return response;
+        }
     }
 }

@@ -1,6 +1,6 @@
 package health.countersign.server;
 
-import health.countersign.fhirapi.ClinicalCapability;
+import health.countersign.clinical.ClinicalCapability;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.FhirContext;
 import health.countersign.fhirapi.FhirSettings;
@@ -100,7 +100,7 @@ final class MemberServiceRuntime {
                 new ClaimsCapability(member),
                 clinical,
                 new RecordPage(member.self().id(), signIn.smart()),
-                new FhirApi(fhir, gateway, signIn.smart(), clinical.writeWarnings()));
+                new FhirApi(fhir, gateway, signIn.smart(), clinical.writeWarnings(), clinical.searchOperations()));
     }
 
     private MemberApiRouter restApi(

@@ -2,8 +2,8 @@ package health.countersign.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.fhirapi.term.TermsApi;
-import health.countersign.fhirapi.warning.WarningsApi;
+import health.countersign.clinical.term.TermsApi;
+import health.countersign.clinical.warning.WarningsApi;
 import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.identity.LocalMember;

@@ -1,9 +1,9 @@
 package health.countersign.server;
 
+import health.countersign.clinical.ClinicalCapability;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.OrganizationId;
-import health.countersign.fhirapi.ClinicalCapability;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.FhirContext;
 import health.countersign.fhirapi.FhirSettings;
@@ -39,8 +39,14 @@ class ReleasedRoutesTest {
         api.mountOpen(router);
         api.mount(router);
         FhirContext context = FhirContext.of(api.context(), Settings.of(FhirSettings.class, Map.of()));
-        new ClinicalCapability(context, null, RoutingContext::next).mount(router);
-        FhirApi fhir = new FhirApi(context, new GatewayClient(vertx, GatewayLocation.NONE), Optional.empty(), null);
+        ClinicalCapability clinical = new ClinicalCapability(context, null, RoutingContext::next);
+        clinical.mount(router);
+        FhirApi fhir = new FhirApi(
+                context,
+                new GatewayClient(vertx, GatewayLocation.NONE),
+                Optional.empty(),
+                null,
+                clinical.searchOperations());
         fhir.mountOpen(router);
         fhir.mount(router);
 

@@ -109,7 +109,8 @@ abstract class BulkExportFixture extends InMemoryConsortiumTestBase {
                 FhirContext.of(member, Settings.of(FhirSettings.class, Map.of("bulk-export", bulkExport))),
                 new GatewayClient(vertx, GatewayLocation.NONE),
                 Optional.empty(),
-                null);
+                null,
+                List.of());
         api.start(vertx).await();
         AuthSettings auth = SingleIssuerSettingsFactory.auth("api", ISSUER, directory.resolve("jwks.json"));
         HttpSettings http = Settings.of(HttpSettings.class, Map.of("host", "127.0.0.1", "port", 0));

@@ -1,0 +1,100 @@
+package health.countersign.clinical.record;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reconcile.RecordEntry;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.fhirapi.response.FhirResourceRenderer;
+import health.countersign.fhirapi.search.MedicalRecordReader;
+import health.countersign.member.access.EntryAuthorFinder;
+import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.ResourceRepository;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Loads the entries of a person's linked cards for a {@link Reconciler}. Each resource type is loaded once, when it is
+ * first needed.
+ */
+public final class RecordEntryLoader {
+    private final MedicalRecordReader record;
+    private final Predicate<CurrentResourceVersion> isAllowed;
+    private final ReadingContext context;
+    private final FhirResourceRenderer renderer;
+    private final Map<String, List<RecordEntry<CurrentResourceVersion>>> byType = new HashMap<>();
+    private final Map<String, Optional<JsonNode>> targets = new HashMap<>();
+    private final Map<CardId, EntryAuthorFinder> authorFinders = new HashMap<>();
+
+    /**
+     * Creates the loader for one request.
+     *
+     * @param isAllowed selects the entries that are loaded, and those to which references resolve
+     */
+    public RecordEntryLoader(
+            MedicalRecordReader record, Predicate<CurrentResourceVersion> isAllowed, ReadingContext context) {
+        this.record = record;
+        this.isAllowed = isAllowed;
+        this.context = context;
+        this.renderer =
+                new FhirResourceRenderer(record.resources(), record.access().now());
+    }
+
+    /** Returns the allowed committed entries of a resource type. */
+    public List<RecordEntry<CurrentResourceVersion>> entriesOf(String type) {
+        return byType.computeIfAbsent(type, this::loadAll);
+    }
+
+    private List<RecordEntry<CurrentResourceVersion>> loadAll(String type) {
+        Map<CardId, Map<CurrentResourceVersion.Version, ResourceRepository.Content>> contents = new HashMap<>();
+        return record.find(type).stream()
+                .filter(isAllowed)
+                .map(entry -> toEntry(
+                        entry,
+                        contents.computeIfAbsent(
+                                        entry.card(), card -> record.resources().contents(card, type))
+                                .get(entry.version())))
+                .toList();
+    }
+
+    /** Loads one version of an entry, without checking that it is allowed. */
+    public RecordEntry<CurrentResourceVersion> load(CurrentResourceVersion entry) {
+        return toEntry(entry, record.resources().content(entry));
+    }
+
+    private RecordEntry<CurrentResourceVersion> toEntry(
+            CurrentResourceVersion entry, ResourceRepository.Content content) {
+        ReadingContext onCard = context.withResolver(
+                reference -> resolve(entry.card(), reference.path("reference").asText()));
+        ChangeId change = content.change();
+        OrganizationId author = content.author();
+        return new RecordEntry<>(
+                entry,
+                entry.card().toString(),
+                change.hex(),
+                author.value(),
+                content.tree(),
+                onCard,
+                () -> authorsOf(entry, change, author));
+    }
+
+    private List<String> authorsOf(CurrentResourceVersion entry, ChangeId change, OrganizationId author) {
+        return authorFinders
+                .computeIfAbsent(entry.card(), card -> new EntryAuthorFinder(record.access(), card))
+                .authorsOf(entry.type(), entry.id(), change, author)
+                .stream()
+                .map(OrganizationId::value)
+                .toList();
+    }
+
+    /** Resolves a reference on a card, but only to an allowed entry, because readings show the target's name. */
+    public Optional<JsonNode> resolve(CardId card, String reference) {
+        return targets.computeIfAbsent(
+                card + " " + reference,
+                any -> renderer.links(card).find(reference).filter(isAllowed).map(record.resources()::tree));
+    }
+}

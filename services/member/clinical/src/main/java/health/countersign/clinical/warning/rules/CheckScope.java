@@ -1,0 +1,58 @@
+package health.countersign.clinical.warning.rules;
+
+import static health.countersign.fhir.value.FhirJson.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.Assertion;
+import health.countersign.chart.reading.ClinicalTime;
+import health.countersign.chart.reading.ReadingContext;
+import java.time.Duration;
+import java.util.Set;
+
+/** Decides which resources get warnings: those on which someone can still act. */
+final class CheckScope {
+    private static final Set<String> CLOSED_STATUSES =
+            Set.of("stopped", "cancelled", "revoked", "declined", "not-done", "not-taken", "entered-in-error");
+    /** A dose that was given earlier is history. */
+    private static final Duration MAX_AGE_OF_DOSE = Duration.ofDays(2);
+
+    private CheckScope() {}
+
+    /** Returns whether the type and the status of a resource allow a warning. */
+    static boolean includes(JsonNode resource) {
+        String status = text(resource, "status");
+        if (CLOSED_STATUSES.contains(status) || resource.path("doNotPerform").booleanValue()) {
+            return false;
+        }
+        return switch (text(resource, "resourceType")) {
+            case "MedicationRequest", "MedicationStatement", "ServiceRequest" -> !status.equals("completed");
+            case "MedicationDispense", "MedicationAdministration", "Immunization" -> true;
+            case "Observation" -> VitalSignCheck.isMeasurement(resource);
+            default -> false;
+        };
+    }
+
+    /** Returns whether a draft is a medication or a vaccination that the patient gets now or will get. */
+    static boolean isOpenMedication(Item<?> draft) {
+        JsonNode resource = draft.resource();
+        ReadingContext context = draft.context();
+        boolean isCompleted = text(resource, "status").equals("completed");
+        return switch (draft.type()) {
+            case "MedicationRequest", "MedicationStatement" ->
+                Item.isInForce(draft.reading().group());
+            case "MedicationDispense" -> !isCompleted || Assertion.hasSupplyLeft(resource, context);
+            case "MedicationAdministration", "Immunization" ->
+                !isCompleted
+                        || (ClinicalTime.dateOf(resource).isEmpty() && !resource.has("occurrenceString"))
+                        || ClinicalTime.instantOf(resource, context.zone())
+                                .isAfter(context.now().minus(MAX_AGE_OF_DOSE));
+            default -> false;
+        };
+    }
+
+    /** Returns whether a stored medication is one that the patient is meant to take, or may be taking. */
+    static boolean mayBeTaken(JsonNode medication) {
+        return !CLOSED_STATUSES.contains(text(medication, "status"))
+                && !medication.path("doNotPerform").booleanValue();
+    }
+}

@@ -1,0 +1,26 @@
+package health.countersign.clinical.warning.rules;
+
+import java.util.List;
+
+/**
+ * One substance that the catalog knows.
+ *
+ * @param key is equal for all names of the substance
+ */
+record Ingredient(String key, String name, Kind kind, List<DrugClass> classes) {
+    enum Kind {
+        DRUG,
+        /** A whole class, as in an allergy to "penicillins". */
+        CLASS,
+        MINERAL,
+        FLUID,
+        VACCINE,
+        /** A food or another allergen that is not a drug. */
+        OTHER
+    }
+
+    /** Returns whether the substance can be the purpose of a medication, and not only its vehicle or an excipient. */
+    boolean isActive() {
+        return kind != Kind.FLUID && kind != Kind.OTHER;
+    }
+}

@@ -1,0 +1,154 @@
+package health.countersign.clinical.warning.rules;
+
+import static health.countersign.chart.reading.Texts.concat;
+import static health.countersign.chart.reading.Texts.distinct;
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.when;
+
+import health.countersign.chart.reading.DrugName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the substances in the name of a drug or an allergen. A name is recognized only if each of its words is
+ * explained, so "Zosyn in dextrose" is not recognized although dextrose is known.
+ *
+ * @param rxNormNames the ingredients of RxNorm's ingredient and brand names, by their keys
+ */
+record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNames) {
+    private static final int MAX_WORDS_PER_NAME = 6;
+
+    /** "Acetaminophen #3" contains codeine. */
+    private static final Pattern FORMULA_NUMBER = Pattern.compile("(acetaminophen|apap) ?(#|no\\.?) ?[234]\\b");
+
+    private static final Pattern LEADING_NUMBER = Pattern.compile("^\\d[\\dx]*");
+
+    /** An interval or a count in an instruction, such as "q6h" or "x7", or the number of a US drug application. */
+    private static final Pattern NUMBERED_WORD = Pattern.compile("[qx]\\d+(h|hr|d|min)?|a?nda\\d+");
+
+    private static final Set<String> INDICATION_MARKS = Set.of("for", "prn", "needed", "bei", "gegen");
+    private static final String ANTIBIOTIC = "antibiotic";
+
+    /** The known and the unknown words of a text. */
+    private record Scan(List<Ingredient> ingredients, List<String> unknown) {}
+
+    /**
+     * A resolved name.
+     *
+     * @param hasUnknownPart whether it lists a known and an unknown substance, as "penicillin and Bactrim" does
+     */
+    record Result(Substance substance, boolean hasUnknownPart) {}
+
+    Result resolve(String name) {
+        DrugName parsed = DrugName.parse(name);
+        Substance main = resolveParts(parsed.parts());
+        List<Substance> aliases =
+                parsed.aliases().stream().map(this::resolveParts).toList();
+        // One ingredient does not explain a brand, which can be a combination, as in "Percocet (oxycodone)".
+        boolean isExplainedByAlias = main.ingredients().isEmpty()
+                && main.names().size() <= 1
+                && aliases.stream()
+                        .anyMatch(alias -> alias.isRecognized()
+                                && alias.activeKeys().size() > (main.names().isEmpty() ? 0 : 1));
+        boolean mayHideDrug = FORMULA_NUMBER.matcher(name).find()
+                || (main.isOnlyFluid()
+                        && aliases.stream().anyMatch(alias -> !alias.names().isEmpty()));
+        return new Result(
+                Substance.union(
+                        concat(List.of(main), aliases), (main.isRecognized() || isExplainedByAlias) && !mayHideDrug),
+                !main.ingredients().isEmpty() && !main.names().isEmpty());
+    }
+
+    private Substance resolveParts(List<DrugName.Part> parts) {
+        return Substance.allOf(parts.stream()
+                .map(this::resolvePart)
+                .filter(part -> !part.ingredients().isEmpty() || !part.names().isEmpty())
+                .toList());
+    }
+
+    private Substance resolvePart(DrugName.Part part) {
+        Scan scan = scan(part.words(), rxNormNames);
+        // Many of RxNorm's brands are ordinary words, which a dose form or an instruction can contain.
+        Scan form = scan(part.formWords(), Map.of());
+        List<Ingredient> found = concat(scan.ingredients(), form.ingredients());
+        boolean isFluid = !found.isEmpty() && found.stream().allMatch(each -> each.kind() == Ingredient.Kind.FLUID);
+        // A drug can follow the strength, as in "saline 100 mL Zosyn" and "lidocaine 1% Rocephin".
+        List<String> unexplained = isFluid
+                ? form.unknown()
+                : scan(beforeIndication(part.formWords()), Map.of()).unknown();
+        if (isFluid || (found.isEmpty() && scan.unknown().isEmpty())) {
+            scan.unknown().addAll(unexplained);
+        }
+        if (found.isEmpty() && part.words().stream().map(Spelling::fold).anyMatch(ANTIBIOTIC::equals)) {
+            // Beside a class, the word adds nothing. Alone, it stands for an unknown drug.
+            scan.unknown().add(ANTIBIOTIC);
+        }
+        List<Ingredient> withoutSalts = found.stream()
+                .filter(each -> each.kind() != Ingredient.Kind.MINERAL)
+                .toList();
+        List<Ingredient> ingredients = withoutSalts.isEmpty() && scan.unknown().isEmpty() ? found : withoutSalts;
+        boolean isNamed = scan.ingredients().stream().anyMatch(each -> each.kind() == Ingredient.Kind.DRUG);
+        return new Substance(
+                List.of(),
+                ingredients,
+                distinct(when(!isNamed, join(" ", scan.unknown()))),
+                scan.unknown().isEmpty() && unexplained.isEmpty());
+    }
+
+    /** Returns the words of an instruction without its indication, which can be any text, as in "for chest pain". */
+    private static List<String> beforeIndication(List<String> words) {
+        return words.stream()
+                .takeWhile(word -> !INDICATION_MARKS.contains(word))
+                .toList();
+    }
+
+    private Scan scan(List<String> words, Map<String, List<Ingredient>> moreNames) {
+        List<String> keys = words.stream().map(Spelling::fold).toList();
+        Scan scan = new Scan(new ArrayList<>(), new ArrayList<>());
+        int position = 0;
+        while (position < keys.size()) {
+            int length = addLongestName(keys.subList(position, keys.size()), moreNames, scan);
+            if (length == 0) {
+                addWord(keys.get(position), words.get(position), scan);
+            }
+            position += Math.max(1, length);
+        }
+        return scan;
+    }
+
+    /** Adds the longest listed name with which the words start, and returns its number of words, or 0. */
+    private int addLongestName(List<String> keys, Map<String, List<Ingredient>> moreNames, Scan scan) {
+        for (int length = Math.min(MAX_WORDS_PER_NAME, keys.size()); length > 0; length--) {
+            String key = String.join(" ", keys.subList(0, length));
+            List<Ingredient> listed = table.find(key);
+            List<Ingredient> found =
+                    listed.isEmpty() && !table.isFiller(key) ? moreNames.getOrDefault(key, listed) : listed;
+            if (!found.isEmpty()) {
+                scan.ingredients().addAll(found);
+                return length;
+            }
+        }
+        return 0;
+    }
+
+    private void addWord(String key, String word, Scan scan) {
+        // "24hr" is an amount, but "5FU" is a drug.
+        String unit = LEADING_NUMBER.matcher(key).replaceFirst("");
+        boolean isAmount = !unit.equals(key) && (unit.length() < 2 || table.isFiller(unit));
+        if (table.isFiller(key) || isAmount || NUMBERED_WORD.matcher(key).matches()) {
+            return;
+        }
+        String base = table.withoutCompound(key);
+        List<Ingredient> found = table.find(base).isEmpty()
+                ? table.findBySuffix(base, word).stream().toList()
+                : table.find(base);
+        scan.ingredients().addAll(found);
+        if (found.isEmpty()) {
+            table.findByPrefix(base, word).ifPresent(scan.ingredients()::add);
+            scan.unknown().add(key);
+        }
+    }
+}

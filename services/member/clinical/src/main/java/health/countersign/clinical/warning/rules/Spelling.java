@@ -1,0 +1,32 @@
+package health.countersign.clinical.warning.rules;
+
+import static health.countersign.chart.reading.Texts.join;
+import static health.countersign.chart.reading.Texts.texts;
+
+import health.countersign.chart.reading.DrugName;
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Makes the American, British and German spellings of a substance equal, in the singular and the plural. */
+final class Spelling {
+    private static final Pattern ACCENT = Pattern.compile("\\p{M}");
+    private static final Pattern ENDING = Pattern.compile("(?<=..[^s])(es|e|s)$");
+
+    private Spelling() {}
+
+    /** Returns the key of a word in lower case. "Cephalexine" and "cefalexin" have the same key. */
+    static String fold(String word) {
+        String plain = ACCENT.matcher(Normalizer.normalize(word, Normalizer.Form.NFD))
+                .replaceAll("")
+                .replace("ph", "f")
+                .replace("th", "t")
+                .replace('y', 'i');
+        return ENDING.matcher(plain).replaceFirst("");
+    }
+
+    /** Returns the key of a name of any number of words. */
+    static String keyOf(String name) {
+        return join(" ", texts(DrugName.wordsOf(name.toLowerCase(Locale.ROOT)), Spelling::fold));
+    }
+}

@@ -1,0 +1,127 @@
+package health.countersign.clinical.warning.rules;
+
+import static health.countersign.chart.reading.Texts.concat;
+
+import health.countersign.chart.reading.CodedName;
+import health.countersign.chart.reading.FactIdentity;
+import health.countersign.chart.reading.StatedSubstances;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Recognizes drug substances and their classes. It is immutable, and safe to share between threads. */
+public final class SubstanceCatalog {
+    private static final SubstanceCatalog BUILT_IN =
+            new SubstanceCatalog(new NameResolver(new SubstanceTable(), Map.of()), Map.of());
+
+    private final NameResolver resolver;
+    private final Map<String, List<Ingredient>> byRxNormCode;
+
+    private SubstanceCatalog(NameResolver resolver, Map<String, List<Ingredient>> byRxNormCode) {
+        this.resolver = resolver;
+        this.byRxNormCode = byRxNormCode;
+    }
+
+    /** Returns the catalog of the built-in table, which knows generic names and no brands. */
+    public static SubstanceCatalog builtIn() {
+        return BUILT_IN;
+    }
+
+    /**
+     * Returns the built-in catalog, extended with RxNorm's ingredients, brands and product codes. It blocks while it
+     * reads the files.
+     *
+     * @param directory has RXNCONSO.RRF and RXNREL.RRF, either directly or in its subdirectory {@code rrf}
+     * @throws IllegalArgumentException if a file is missing, unreadable, malformed or too large. The message names it.
+     */
+    public static SubstanceCatalog withRxNorm(Path directory) {
+        RxNormReader.Content content = RxNormReader.read(directory, BUILT_IN::classifyIngredient);
+        return new SubstanceCatalog(new NameResolver(BUILT_IN.resolver.table(), content.byName()), content.byCode());
+    }
+
+    /** Returns the active content of an entry. Its ingredients decide its recognition, unless all are fluids. */
+    Substance resolveActive(StatedSubstances stated) {
+        Substance products = resolveAll(stated.products());
+        Substance ingredients = resolveAll(stated.ingredients());
+        boolean isProductExplained = products.isRecognized()
+                || stated.products().isEmpty()
+                || (!stated.ingredients().isEmpty() && !ingredients.isOnlyFluid());
+        return Substance.union(
+                List.of(products, ingredients),
+                stated.ingredients().isEmpty()
+                        ? products.isRecognized()
+                        : (ingredients.isRecognized() && isProductExplained));
+    }
+
+    NegationFilter negations() {
+        return new NegationFilter(resolver);
+    }
+
+    Substance resolveAll(List<CodedName> concepts) {
+        return Substance.allOf(concepts.stream().map(this::resolve).toList());
+    }
+
+    /**
+     * Returns the further ingredients that an unknown brand may have, if only one ingredient is named beside it.
+     * "Acetaminophen (Percocet)" looks just like "acetaminophen (Tylenol)".
+     */
+    Substance possiblePartners(Substance named) {
+        boolean mayBeCombination =
+                !named.names().isEmpty() && named.activeKeys().size() == 1;
+        List<Ingredient> partners = mayBeCombination
+                ? named.ingredients().stream()
+                        .flatMap(each -> resolver.table().partnersOf(each).stream())
+                        .toList()
+                : List.of();
+        return new Substance(List.of(), partners, List.of(), true);
+    }
+
+    boolean isVaccineComponent(Ingredient ingredient) {
+        return resolver.table().isVaccineComponent(ingredient);
+    }
+
+    /**
+     * Resolves a concept, for which one recognized name or code is enough. Some systems send an RxNorm code for each
+     * ingredient, so the codes are enough only if all RxNorm codes are known.
+     */
+    private Substance resolve(CodedName concept) {
+        List<NameResolver.Result> results =
+                concept.names().stream().map(resolver::resolve).toList();
+        List<Substance> names =
+                results.stream().map(NameResolver.Result::substance).toList();
+        List<Substance> codes = concept.codes().stream().map(this::resolveCode).toList();
+        boolean isRecognizedByCode = codes.stream().anyMatch(Substance::isRecognized)
+                && codes.stream()
+                        .allMatch(each ->
+                                each.isRecognized() || !each.codes().get(0).startsWith("rxnorm|"));
+        return Substance.union(
+                concat(names, codes),
+                (isRecognizedByCode || names.stream().anyMatch(Substance::isRecognized))
+                        && results.stream().noneMatch(NameResolver.Result::hasUnknownPart));
+    }
+
+    private Substance resolveCode(String code) {
+        List<Ingredient> listed = resolver.table().find(code);
+        List<Ingredient> known = listed.isEmpty() ? byRxNormCode.getOrDefault(code, listed) : listed;
+        List<Ingredient> byGroup =
+                resolver.table().findByAtcGroup(code).stream().toList();
+        return new Substance(List.of(code), concat(known, byGroup), List.of(), !known.isEmpty());
+    }
+
+    /** Returns the substances of an RxNorm ingredient. An unlisted one gets the classes of the words in its name. */
+    private List<Ingredient> classifyIngredient(String name) {
+        Substance listed = resolver.resolve(FactIdentity.normalize(name)).substance();
+        if (listed.isRecognized()) {
+            return listed.ingredients();
+        }
+        List<DrugClass> classes = listed.ingredients().stream()
+                .flatMap(each -> each.classes().stream())
+                .distinct()
+                .toList();
+        return Stream.concat(
+                        Stream.of(new Ingredient(Spelling.keyOf(name), name, Ingredient.Kind.DRUG, classes)),
+                        listed.ingredients().stream().filter(each -> each.kind() != Ingredient.Kind.CLASS))
+                .toList();
+    }
+}

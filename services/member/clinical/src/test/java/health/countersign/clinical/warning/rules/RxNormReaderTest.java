@@ -1,0 +1,91 @@
+package health.countersign.clinical.warning.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RxNormReaderTest {
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void writeFiles() throws IOException {
+        Files.writeString(
+                directory.resolve("RXNCONSO.RRF"),
+                concept(1, "IN", "amoxicillin")
+                        + concept(2, "BN", "Augmentin")
+                        + concept(3, "SCDC", "amoxicillin 500 MG")
+                        + concept(4, "SCD", "amoxicillin 500 MG Oral Tablet")
+                        + concept(5, "IN", "riluzole"));
+        Files.writeString(
+                directory.resolve("RXNREL.RRF"),
+                relation(2, "tradename_of", 1)
+                        + relation(1, "has_tradename", 2)
+                        + relation(3, "has_ingredient", 1)
+                        + relation(4, "consists_of", 3)
+                        + relation(3, "contains", 4));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "order Augmentin, allergy Penicillin, allergy/same-class",
+        "order @rxnorm:4, allergy Augmentin, allergy/same-ingredient",
+        "order Riluzole, allergy Penicillin, none",
+        "order Zosyn, allergy Penicillin, not-checked/substance-not-recognized"
+    })
+    void recognizesBrandsAndProductCodes(String draft, String record, String expected) {
+        WarningFixture fixture = new WarningFixture(record, SubstanceCatalog.withRxNorm(directory));
+
+        assertThat(WarningFixture.describe(fixture.check(draft))).isEqualTo(expected);
+    }
+
+    @Test
+    void namesMissingFile() throws IOException {
+        Files.delete(directory.resolve("RXNREL.RRF"));
+
+        assertRejected("RXNREL.RRF does not exist");
+    }
+
+    @Test
+    void namesMalformedLine() throws IOException {
+        Files.writeString(directory.resolve("RXNCONSO.RRF"), concept(1, "IN", "amoxicillin") + "2|ENG|");
+
+        assertRejected("2 columns instead of 18 in line 2");
+    }
+
+    @Test
+    void rejectsFileWithoutLineBreaks() throws IOException {
+        Files.writeString(directory.resolve("RXNCONSO.RRF"), "x".repeat(100_000));
+
+        assertRejected("characters in line 1");
+    }
+
+    @Test
+    void rejectsEmptyFile() throws IOException {
+        Files.writeString(directory.resolve("RXNREL.RRF"), "");
+
+        assertRejected("has no ingredient relation");
+    }
+
+    private void assertRejected(String message) {
+        assertThatThrownBy(() -> SubstanceCatalog.withRxNorm(directory))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
+    }
+
+    private static String concept(int id, String type, String name) {
+        return id + "|ENG||||||9|9|" + id + "||RXNORM|" + type + "|" + id + "|" + name + "||N|4096|\n";
+    }
+
+    private static String relation(int subject, String name, int object) {
+        return object + "||CUI|RO|" + subject + "||CUI|" + name + "|9||RXNORM|||||4096|\n";
+    }
+}

@@ -1,2 +1,0 @@
-/** The International Patient Summary: the operation {@code Patient/$summary}. */
-package health.countersign.fhirapi.summary;

@@ -1,2 +1,0 @@
-/** Suggests the coded terms that an organization's records use, without disclosing any patient's data. */
-package health.countersign.fhirapi.term;

@@ -1,2 +1,0 @@
-/** Computes clinical warnings for one caller, and delivers them through the REST API and in write responses. */
-package health.countersign.fhirapi.warning;
