@@ -17,7 +17,7 @@ public record VerticleDependencies(
         InstantSource clock, MeterRegistry metrics, HealthCheckRegistry health, EventLogFactory logs) {
     /** Creates the dependencies for a program that runs a single service. */
     public VerticleDependencies(InstantSource clock, MeterRegistry metrics, HealthCheckRegistry health) {
-        this(clock, metrics, health, EventLogFactory.separate());
+        this(clock, metrics, health, EventLog::open);
     }
 
     /**

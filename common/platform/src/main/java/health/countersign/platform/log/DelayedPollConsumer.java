@@ -162,7 +162,7 @@ public class DelayedPollConsumer<K, V> extends KafkaConsumer<K, V> {
      * Discards the buffered records of the given partitions, because the partitions may move to another consumer in the
      * group. The new owner of a partition will read its records again.
      */
-    void discard(Collection<TopicPartition> partitions) {
+    protected void discard(Collection<TopicPartition> partitions) {
         buffered.keySet().removeAll(partitions);
         next.keySet().removeAll(partitions);
     }

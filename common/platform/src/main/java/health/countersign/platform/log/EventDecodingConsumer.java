@@ -26,7 +26,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
  * <p>Vert.x swallows an {@code Error} thrown by a poll, such as {@code OutOfMemoryError}, and silently stops consuming.
  * This class therefore passes such errors to the uncaught exception handler.
  */
-class EventDecodingConsumer extends DelayedPollConsumer<String, RawAndDecodedRecord.Decoded> {
+public class EventDecodingConsumer extends DelayedPollConsumer<String, RawAndDecodedRecord.Decoded> {
     /**
      * The timeout for committing offsets. Kafka's defaults (60 s to commit, 30 s to close) would delay shutdown too
      * long while no broker is available.
@@ -41,7 +41,7 @@ class EventDecodingConsumer extends DelayedPollConsumer<String, RawAndDecodedRec
     private final boolean inGroup;
     private volatile Optional<CaughtUpLanes> caughtUp = Optional.empty();
 
-    EventDecodingConsumer(Map<String, Object> config, Duration gather) {
+    public EventDecodingConsumer(Map<String, Object> config, Duration gather) {
         this(config, gather, new EventCodec.Deserializer());
     }
 
@@ -101,7 +101,7 @@ class EventDecodingConsumer extends DelayedPollConsumer<String, RawAndDecodedRec
      * Returns whether the last fetch reached the end of the lane's partition; false if that is unknown. This method
      * runs during a poll and never throws, because an exception would discard the polled records.
      */
-    boolean isAtEnd(TopicPartition lane) {
+    protected boolean isAtEnd(TopicPartition lane) {
         try {
             return currentLag(lane).orElse(1) <= 0;
         } catch (KafkaException unknown) {
@@ -110,7 +110,7 @@ class EventDecodingConsumer extends DelayedPollConsumer<String, RawAndDecodedRec
     }
 
     /** Fetches the records for one poll. */
-    ConsumerRecords<String, RawAndDecodedRecord.Decoded> pollRecords(Duration timeout) {
+    protected ConsumerRecords<String, RawAndDecodedRecord.Decoded> pollRecords(Duration timeout) {
         return super.poll(timeout);
     }
 

@@ -45,21 +45,15 @@ public final class EventLog {
     private final KafkaAccessDenialTracker authorizationMonitor;
     private final BrokerHealthCheck brokers;
     private final EventProducer producer;
-    private final Optional<SharedFetchCache> fetchCache;
+    private final Function<Map<String, Object>, EventDecodingConsumer> consumers;
     private final Supplier<Future<Void>> closing;
 
-    /**
-     * Creates an event log that uses existing Kafka clients.
-     *
-     * @param fetchCache the cache of recent records that all event logs of this process share, if any
-     * @param closing the action that releases the producer when the log is closed
-     */
-    EventLog(
+    private EventLog(
             Vertx vertx,
             KafkaSettings settings,
             EventLogReaderMetrics metrics,
             EventProducer producer,
-            Optional<SharedFetchCache> fetchCache,
+            Function<Map<String, Object>, EventDecodingConsumer> consumers,
             Supplier<Future<Void>> closing) {
         this.vertx = vertx;
         this.settings = settings;
@@ -67,7 +61,7 @@ public final class EventLog {
         this.authorizationMonitor = new KafkaAccessDenialTracker(settings);
         this.brokers = new BrokerHealthCheck(vertx, settings);
         this.producer = producer;
-        this.fetchCache = fetchCache;
+        this.consumers = consumers;
         this.closing = closing;
     }
 
@@ -77,8 +71,29 @@ public final class EventLog {
      */
     public static EventLog open(Vertx vertx, KafkaSettings settings, MeterRegistry registry) {
         EventProducer producer = new EventProducer(vertx, settings);
-        return new EventLog(
-                vertx, settings, new EventLogReaderMetrics(registry), producer, Optional.empty(), producer::close);
+        return withClients(
+                vertx,
+                settings,
+                registry,
+                producer,
+                config -> new EventDecodingConsumer(config, settings.gather()),
+                producer::close);
+    }
+
+    /**
+     * Opens the event log with Kafka clients that the caller supplies.
+     *
+     * @param consumers creates a consumer from a Kafka configuration
+     * @param closing the action that releases the producer when the log is closed
+     */
+    public static EventLog withClients(
+            Vertx vertx,
+            KafkaSettings settings,
+            MeterRegistry registry,
+            EventProducer producer,
+            Function<Map<String, Object>, EventDecodingConsumer> consumers,
+            Supplier<Future<Void>> closing) {
+        return new EventLog(vertx, settings, new EventLogReaderMetrics(registry), producer, consumers, closing);
     }
 
     /**
@@ -130,7 +145,7 @@ public final class EventLog {
      */
     public Future<EventConsumer> consume(String group, Set<Topic> topics, LaneHandler handler) {
         return runOn(vertx.getOrCreateContext(), () -> {
-            EventDecodingConsumer kafka = consumer(settings.consumer(group));
+            EventDecodingConsumer kafka = consumers.apply(settings.consumer(group));
             notifyOnTruncation(kafka, handler::onTruncated);
             metrics.register(group, topics);
             RecordErrorHandler errorHandler = new RecordErrorHandler(group, metrics, Optional.of(this));
@@ -193,7 +208,7 @@ public final class EventLog {
      * log is closed.
      */
     public EventLog optionalView() {
-        return new EventLog(vertx, settings, metrics, producer, fetchCache, Future::succeededFuture);
+        return new EventLog(vertx, settings, metrics, producer, consumers, Future::succeededFuture);
     }
 
     /** Returns the id of the Kafka cluster, as its brokers report it. Fails if the brokers do not respond. */
@@ -264,7 +279,7 @@ public final class EventLog {
         metrics.register(name, from.keySet().stream().map(TopicLane::topic).toList());
         RecordErrorHandler errorHandler = new RecordErrorHandler(name, metrics, Optional.empty());
         return runOn(vertx.getOrCreateContext(), () -> {
-            EventDecodingConsumer kafka = consumer(settings.reader());
+            EventDecodingConsumer kafka = consumers.apply(settings.reader());
             EventReader reader = new EventReader(
                     vertx,
                     kafka,
@@ -282,12 +297,6 @@ public final class EventLog {
         Context context = vertx.getOrCreateContext();
         kafka.resumeAfterTruncation(lost -> context.runOnContext(
                 v -> lost.forEach((partition, end) -> listener.accept(TopicLane.of(partition), end))));
-    }
-
-    private EventDecodingConsumer consumer(Map<String, Object> config) {
-        return fetchCache
-                .<EventDecodingConsumer>map(cache -> new SharedCacheConsumer(config, settings.gather(), cache))
-                .orElseGet(() -> new EventDecodingConsumer(config, settings.gather()));
     }
 
     /** Runs a query on a temporary consumer. */

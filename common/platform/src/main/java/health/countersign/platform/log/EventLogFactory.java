@@ -1,84 +1,13 @@
 package health.countersign.platform.log;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Opens event logs for the services that run in one process. Services with the same Kafka settings can share one
- * producer and one reader. Sharing combines many small requests into fewer large ones. This reduces the load on the
- * brokers, because a large request costs them little more than a small one.
+ * Opens the event log of a service. The default is {@link EventLog#open}. A program that runs several services in one
+ * process can supply a factory whose logs share their Kafka clients.
  */
-public final class EventLogFactory {
-    private record ClientKey(Vertx vertx, KafkaSettings settings) {}
-
-    private static final class SharedClients {
-        private final EventProducer producer;
-        private final SharedFetchCache fetchCache;
-        private int logs;
-
-        SharedClients(ClientKey clientKey) {
-            producer = new EventProducer(clientKey.vertx(), clientKey.settings());
-            fetchCache = new SharedFetchCache(clientKey.settings());
-        }
-    }
-
-    private final boolean shared;
-    private final Map<ClientKey, SharedClients> open = new HashMap<>();
-
-    private EventLogFactory(boolean shared) {
-        this.shared = shared;
-    }
-
-    /** Returns a factory that gives each log its own clients. */
-    public static EventLogFactory separate() {
-        return new EventLogFactory(false);
-    }
-
-    /** Returns a factory whose event logs share their Kafka clients if their settings are equal. */
-    public static EventLogFactory shared() {
-        return new EventLogFactory(true);
-    }
-
-    /** Opens a log as {@link EventLog#open} does, reusing shared clients if sharing is enabled. */
-    public EventLog open(Vertx vertx, KafkaSettings settings, MeterRegistry registry) {
-        if (!shared) {
-            return EventLog.open(vertx, settings, registry);
-        }
-        ClientKey clientKey = new ClientKey(vertx, settings);
-        SharedClients clients = acquire(clientKey);
-        AtomicBoolean closed = new AtomicBoolean();
-        return new EventLog(
-                vertx,
-                settings,
-                new EventLogReaderMetrics(registry),
-                clients.producer,
-                Optional.of(clients.fetchCache),
-                () -> closed.getAndSet(true) ? Future.succeededFuture() : release(clientKey));
-    }
-
-    private synchronized SharedClients acquire(ClientKey clientKey) {
-        SharedClients clients = open.computeIfAbsent(clientKey, SharedClients::new);
-        clients.logs++;
-        return clients;
-    }
-
-    /**
-     * Decrements the reference count of the shared Kafka clients when an event log closes. The clients are closed when
-     * the count reaches zero. As long as other logs keep the clients open, the clients still deliver the closed log's
-     * pending writes.
-     */
-    private synchronized Future<Void> release(ClientKey clientKey) {
-        SharedClients clients = open.get(clientKey);
-        clients.logs--;
-        if (clients.logs > 0) {
-            return Future.succeededFuture();
-        }
-        open.remove(clientKey);
-        return clients.producer.close();
-    }
+@FunctionalInterface
+public interface EventLogFactory {
+    EventLog open(Vertx vertx, KafkaSettings settings, MeterRegistry registry);
 }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>This class replaces the Kafka producer after an authentication failure, because a producer never recovers if
  * authentication fails before it has obtained its producer id.
  */
-final class EventProducer {
+public final class EventProducer {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
     private static final long REPLACE_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(EventProducer.class);
@@ -41,7 +41,7 @@ final class EventProducer {
     private boolean replacing;
     private boolean closed;
 
-    EventProducer(Vertx vertx, KafkaSettings settings) {
+    public EventProducer(Vertx vertx, KafkaSettings settings) {
         this.vertx = vertx;
         this.settings = settings;
         this.producer = open();
@@ -102,7 +102,7 @@ final class EventProducer {
     }
 
     /** Waits up to three seconds for pending records and then fails the remaining ones. */
-    Future<Void> close() {
+    public Future<Void> close() {
         stopAccepting();
         return vertx.<Boolean>executeBlocking(
                         () -> {

@@ -13,10 +13,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  *
  * @param leaderEpoch the partition's leader epoch, which a consumer uses to detect log truncation
  */
-record RawAndDecodedRecord(
+public record RawAndDecodedRecord(
         Position position, Optional<Integer> leaderEpoch, Instant appendTime, String key, Decoded content) {
     /** The result of decoding a value: its events, or the reason why it is invalid. */
-    static final class Decoded {
+    public static final class Decoded {
         private final byte[] bytes;
         private final List<Event> events;
         private final Optional<String> reason;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class EventConsumerIT {
+public class EventConsumerIT {
 
     private final Iterator<Topic> topics = List.of(Topic.values()).iterator();
 
@@ -43,12 +43,12 @@ class EventConsumerIT {
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        fixture = new LogFixture(directory, sharesClients());
+        fixture = createFixture(directory);
     }
 
-    /** Returns whether the services of this process share their Kafka clients. */
-    boolean sharesClients() {
-        return false;
+    /** Starts the broker. A subclass in {@code infra/lab} repeats these tests with shared Kafka clients. */
+    protected LogFixture createFixture(Path directory) {
+        return new LogFixture(directory);
     }
 
     @BeforeEach

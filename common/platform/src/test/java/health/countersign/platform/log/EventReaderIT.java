@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class EventReaderIT {
+public class EventReaderIT {
     private static final Topic TOPIC = Topic.OUTCOMES;
 
     @TempDir
@@ -46,12 +46,12 @@ class EventReaderIT {
 
     @BeforeEach
     void start() {
-        fixture = new LogFixture(directory, sharesClients());
+        fixture = createFixture(directory);
     }
 
-    /** Returns whether the services of this process share their Kafka clients. */
-    boolean sharesClients() {
-        return false;
+    /** Starts the broker. A subclass in {@code infra/lab} repeats these tests with shared Kafka clients. */
+    protected LogFixture createFixture(Path directory) {
+        return new LogFixture(directory);
     }
 
     @Test

@@ -23,35 +23,36 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** A real Kafka broker with our topics, and an event log connected to it. */
-final class LogFixture implements AutoCloseable {
+public final class LogFixture implements AutoCloseable {
     static final int LANES = 4;
 
-    final Vertx vertx = Vertx.vertx();
+    public final Vertx vertx = Vertx.vertx();
     final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
     final EmbeddedBroker broker;
-    final KafkaSettings settings;
+    public final KafkaSettings settings;
     final EventLog log;
     private final EventLog neighbor;
     private final List<EventConsumer> consumers = new ArrayList<>();
 
-    LogFixture(Path directory) {
-        this(directory, false);
+    public LogFixture(Path directory) {
+        this(directory, EventLog::open, false);
     }
 
     /**
-     * Starts the broker.
-     *
-     * @param shareClients whether to simulate a second service in the same process. That service consumes all topics
-     *     and shares Kafka clients with the event log under test.
+     * Starts the broker, and simulates a second service in the same process. That service consumes all topics, and its
+     * event log comes from the same factory as the event log under test.
      */
-    LogFixture(Path directory, boolean shareClients) {
+    public static LogFixture withNeighbor(Path directory, EventLogFactory logs) {
+        return new LogFixture(directory, logs, true);
+    }
+
+    private LogFixture(Path directory, EventLogFactory logs, boolean neighborConsumes) {
         broker = EmbeddedBroker.start(BrokerSettings.in(directory));
         settings = KafkaSettings.at(broker.bootstrapServers());
-        EventLogFactory logs = shareClients ? EventLogFactory.shared() : EventLogFactory.separate();
         log = logs.open(vertx, settings, metrics);
         neighbor = logs.open(vertx, settings, new SimpleMeterRegistry());
         await(Topics.create(vertx, settings, LANES));
-        if (shareClients) {
+        if (neighborConsumes) {
             consumers.add(
                     await(neighbor.consume("neighbour", Set.of(Topic.values()), poll -> Future.succeededFuture())));
         }
@@ -72,7 +73,7 @@ final class LogFixture implements AutoCloseable {
      * Appends events for one card, numbered from {@code first} to {@code last} inclusive, and waits until all of them
      * have been appended.
      */
-    void append(Topic topic, int lane, int card, long first, long last) {
+    public void append(Topic topic, int lane, int card, long first, long last) {
         List<Future<Position>> appends = LongStream.rangeClosed(first, last)
                 .mapToObj(number -> append(topic, lane, SampleEvents.event(card, number)))
                 .toList();

@@ -57,7 +57,7 @@ import java.util.stream.Stream;
  * Sample events for tests. This class provides one event of each type. It also creates numbered events for a card, so
  * that a test can recognize each event when it arrives.
  */
-final class SampleEvents {
+public final class SampleEvents {
     private static final ChangeId CHANGE = new ChangeId("ab".repeat(32));
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
     private static final OrganizationId CLINIC = new OrganizationId("clinic");
@@ -71,7 +71,7 @@ final class SampleEvents {
         return new CardId("00000000-0000-4000-8000-%012d".formatted(number));
     }
 
-    static List<Event> event(int card, long number) {
+    public static List<Event> event(int card, long number) {
         ChangeRef changeRef = new ChangeRef(CHANGE, card(card), Section.MEDICAL, AUTHOR);
         return List.of(new Event.ProposalExpired(changeRef, Instant.ofEpochMilli(number)));
     }
@@ -87,7 +87,7 @@ final class SampleEvents {
                 signature(3)));
     }
 
-    static long number(DecodedKafkaRecord loggedEvents) {
+    public static long number(DecodedKafkaRecord loggedEvents) {
         return expired(loggedEvents).deadline().toEpochMilli();
     }
 

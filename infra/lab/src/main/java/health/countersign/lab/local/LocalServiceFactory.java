@@ -11,6 +11,7 @@ import health.countersign.app.consortium.ProgramPorts;
 import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.billing.BillingRules;
 import health.countersign.insurance.InsuranceRules;
+import health.countersign.lab.sharedlog.SharedEventLogFactory;
 import health.countersign.medical.MedicalRules;
 import health.countersign.notification.NotificationSettings;
 import health.countersign.notification.NotificationVerticle;
@@ -44,7 +45,7 @@ final class LocalServiceFactory {
     private final InfrastructureEndpoints infrastructureEndpoints;
     private final ProgramPorts ports;
     /** The Kafka clients that all services in this JVM share, because they read and write the same topics. */
-    private final EventLogFactory logs = EventLogFactory.shared();
+    private final EventLogFactory logs = new SharedEventLogFactory();
 
     LocalServiceFactory(
             ConsortiumDirectoryLayout files, InfrastructureEndpoints infrastructureEndpoints, ProgramPorts ports) {

@@ -1,9 +1,12 @@
-package health.countersign.platform.log;
+package health.countersign.lab.sharedlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.log.Topic;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class SharedFetchCacheTest {
@@ -19,7 +22,7 @@ class SharedFetchCacheTest {
 
         assertThat(cache.subscribe(first, Set.of())).isFalse();
         assertThat(cache.subscribe(second, Set.of())).isFalse();
-        assertThat(cache.subscribe(first, Set.of(new TopicLane(Topic.ANSWERS, 0).partition())))
+        assertThat(cache.subscribe(first, Set.of(new TopicPartition(Topic.ANSWERS.wire(), 0))))
                 .isFalse();
     }
 }

@@ -1,10 +1,17 @@
-package health.countersign.platform.log;
+package health.countersign.lab.sharedlog;
 
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Event;
+import health.countersign.platform.log.DecodedKafkaRecord;
+import health.countersign.platform.log.EventConsumer;
+import health.countersign.platform.log.EventLog;
+import health.countersign.platform.log.EventLogFactory;
+import health.countersign.platform.log.LogFixture;
+import health.countersign.platform.log.SampleEvents;
+import health.countersign.platform.log.Topic;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -26,7 +33,7 @@ class EventLogsIT {
     Path directory;
 
     private LogFixture fixture;
-    private final EventLogFactory logs = EventLogFactory.shared();
+    private final EventLogFactory logs = new SharedEventLogFactory();
     private final List<Service> services = new ArrayList<>();
 
     /** One of the services that run in this process, together with the records that it has received. */

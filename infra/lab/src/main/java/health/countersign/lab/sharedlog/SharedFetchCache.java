@@ -1,5 +1,8 @@
-package health.countersign.platform.log;
+package health.countersign.lab.sharedlog;
 
+import health.countersign.platform.log.EventDecodingConsumer;
+import health.countersign.platform.log.KafkaSettings;
+import health.countersign.platform.log.RawAndDecodedRecord;
 import health.countersign.platform.operations.FatalErrorHandler;
 import java.time.Duration;
 import java.util.ArrayDeque;

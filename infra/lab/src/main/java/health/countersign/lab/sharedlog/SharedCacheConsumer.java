@@ -1,5 +1,7 @@
-package health.countersign.platform.log;
+package health.countersign.lab.sharedlog;
 
+import health.countersign.platform.log.EventDecodingConsumer;
+import health.countersign.platform.log.RawAndDecodedRecord;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,7 +55,7 @@ final class SharedCacheConsumer extends EventDecodingConsumer {
     }
 
     @Override
-    ConsumerRecords<String, RawAndDecodedRecord.Decoded> pollRecords(Duration timeout) {
+    protected ConsumerRecords<String, RawAndDecodedRecord.Decoded> pollRecords(Duration timeout) {
         long until = System.nanoTime() + timeout.toNanos();
         while (true) {
             signal.drainPermits();
@@ -83,7 +85,7 @@ final class SharedCacheConsumer extends EventDecodingConsumer {
     }
 
     @Override
-    boolean isAtEnd(TopicPartition lane) {
+    protected boolean isAtEnd(TopicPartition lane) {
         OffsetAndMetadata next = cachedLanes.get(lane);
         return next == null
                 ? super.isAtEnd(lane)
@@ -217,7 +219,7 @@ final class SharedCacheConsumer extends EventDecodingConsumer {
     }
 
     @Override
-    void discard(Collection<TopicPartition> lanes) {
+    protected void discard(Collection<TopicPartition> lanes) {
         super.discard(lanes);
         cachedLanes.keySet().removeAll(lanes);
         pausedByCaller.removeAll(lanes);

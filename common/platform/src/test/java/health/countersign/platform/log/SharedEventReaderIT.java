@@ -1,8 +1,0 @@
-package health.countersign.platform.log;
-
-class SharedEventReaderIT extends EventReaderIT {
-    @Override
-    boolean sharesClients() {
-        return true;
-    }
-}
