@@ -7,7 +7,7 @@ import health.countersign.member.check.CheckDependencies;
 import health.countersign.member.check.CheckTaskRunner;
 import health.countersign.member.claim.ReceivableIndexRefresher;
 import health.countersign.member.restriction.ClaimRestrictionProposer;
-import health.countersign.member.runtime.PeriodicTaskScheduler;
+import health.countersign.platform.PeriodicTaskScheduler;
 import java.util.function.BooleanSupplier;
 
 /** The background tasks of billing. */

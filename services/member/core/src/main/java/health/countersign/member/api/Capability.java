@@ -1,6 +1,6 @@
 package health.countersign.member.api;
 
-import health.countersign.member.runtime.PeriodicTaskScheduler;
+import health.countersign.platform.PeriodicTaskScheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;

@@ -1,8 +1,8 @@
 package health.countersign.member.attachment;
 
 import health.countersign.domain.Digest;
-import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EscrowTable;

@@ -1,6 +1,6 @@
 package health.countersign.member.check;
 
-import health.countersign.member.runtime.PeriodicTaskScheduler;
+import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.store.check.CheckTaskQueue;
 import health.countersign.store.check.CheckTaskQueue.CheckTask;

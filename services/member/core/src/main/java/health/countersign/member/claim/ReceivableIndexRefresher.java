@@ -1,8 +1,8 @@
 package health.countersign.member.claim;
 
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.store.entry.StaleReceivableTable;
 import io.vertx.core.Future;

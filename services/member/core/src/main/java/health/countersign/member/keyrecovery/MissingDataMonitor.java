@@ -1,7 +1,7 @@
 package health.countersign.member.keyrecovery;
 
-import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.store.entry.MissingDataRepository;
 import io.vertx.core.Future;
 import java.time.Duration;

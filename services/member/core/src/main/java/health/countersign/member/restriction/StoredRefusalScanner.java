@@ -2,8 +2,8 @@ package health.countersign.member.restriction;
 
 import health.countersign.domain.CardId;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.RestrictionCheckQueue;
 import io.vertx.core.Future;

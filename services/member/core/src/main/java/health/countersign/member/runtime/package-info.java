@@ -1,5 +1,5 @@
 /**
- * Runtime infrastructure of an organization's service. It runs database access off the event loop, schedules periodic
- * tasks, and lets requests wait for updates.
+ * Runtime infrastructure of an organization's service. It runs database access off the event loop, and lets requests
+ * wait for updates.
  */
 package health.countersign.member.runtime;

@@ -2,8 +2,8 @@ package health.countersign.member.submit;
 
 import health.countersign.domain.Backoff;
 import health.countersign.domain.ChangeId;
-import health.countersign.member.runtime.PeriodicTaskScheduler;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.AutoResubmissionTable.FailedProposal;
 import io.vertx.core.Future;

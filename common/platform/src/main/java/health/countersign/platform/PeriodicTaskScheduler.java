@@ -1,4 +1,4 @@
-package health.countersign.member.runtime;
+package health.countersign.platform;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
