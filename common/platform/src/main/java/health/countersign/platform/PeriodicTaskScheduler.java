@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Schedules periodic tasks. Runs of the same task never overlap. Confined to one event loop. */
+/** Schedules periodic tasks, and cancels them together. Confined to one event loop. */
 public final class PeriodicTaskScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTaskScheduler.class);
 
@@ -29,11 +29,16 @@ public final class PeriodicTaskScheduler {
      */
     public void every(Duration interval, String task, Supplier<Future<?>> action) {
         AtomicReference<Future<?>> last = new AtomicReference<>(Future.succeededFuture());
-        timers.add(vertx.setPeriodic(interval.toMillis(), tick -> {
+        every(interval, () -> {
             if (last.get().isComplete()) {
                 last.set(action.get().onFailure(failure -> logFailure(task, failure)));
             }
-        }));
+        });
+    }
+
+    /** Runs an action at a fixed interval. The action must handle its own failures and any overlap between its runs. */
+    public void every(Duration interval, Runnable action) {
+        timers.add(vertx.setPeriodic(interval.toMillis(), tick -> action.run()));
     }
 
     /** Logs a failed task. Only the exception type is logged, because its message may contain patient data. */

@@ -141,7 +141,7 @@ final class MemberProtocol {
         Resubmitter resubmitter = new Resubmitter(self, signer, dependencies.clock(), tracer);
         this.outcomes = new ReviewAndOutcomeRecorder(store, waiters, resubmitter, submitter, follower::catchUp);
         this.failedProposalRetryScheduler = new FailedProposalRetryScheduler(store, resubmitter, submitter);
-        this.retransmitter = new Retransmitter(vertx, self, store, log);
+        this.retransmitter = new Retransmitter(self, store, log);
         this.attachments =
                 new AttachmentDownloader(self, memberContext, files, fileClient(vertx, peers), reviewer, submitter);
         this.missingData = new MissingDataMonitor(store, dependencies.clock());
@@ -199,7 +199,7 @@ final class MemberProtocol {
                 "countersign." + self.id() + "." + dependencies.database().generation();
         Set<Topic> topics = Set.of(Topic.PROPOSALS, Topic.ANSWERS, Topic.BATCHES, Topic.OUTCOMES);
         return follower.start(new EpochChangeListener())
-                .compose(v -> lostOutcomes.start())
+                .compose(v -> lostOutcomes.start(periodicTasks))
                 .compose(v -> dependencies.log().consume(group, topics, new TopicDispatcher()))
                 .onSuccess(started -> {
                     consumer = started;
@@ -216,7 +216,7 @@ final class MemberProtocol {
                     new FileStoreScanner(store, files, dependencies.clock()).start(periodicTasks);
                     missingData.start(periodicTasks, caughtUp);
                     submitter.start(periodicTasks);
-                    retransmitter.start(started::lanes);
+                    retransmitter.start(periodicTasks, started::lanes);
                 })
                 .mapEmpty();
     }
@@ -277,8 +277,6 @@ final class MemberProtocol {
     Future<Void> stop() {
         readiness.stop();
         attachments.stop();
-        retransmitter.stop();
-        lostOutcomes.stop();
         follower.stop();
         Future<Void> consumerClosed = consumer == null ? Future.succeededFuture() : consumer.close();
         return Future.join(consumerClosed, keys.stop(), amendments.stop())

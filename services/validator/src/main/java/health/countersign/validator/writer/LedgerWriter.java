@@ -12,6 +12,7 @@ import health.countersign.ledger.LaneFollower;
 import health.countersign.ledger.Ledger;
 import health.countersign.ledger.LedgerException.LedgerRefused;
 import health.countersign.ledger.Transaction;
+import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.log.DecodedKafkaRecord;
 import health.countersign.platform.log.EventLog;
@@ -50,7 +51,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LedgerWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerWriter.class);
-    private static final long REPORT_MILLIS = 250;
+    private static final Duration REPORT_INTERVAL = Duration.ofMillis(250);
 
     private final Vertx vertx;
     private final EventLog log;
@@ -58,6 +59,7 @@ public final class LedgerWriter {
     private final InstantSource clock;
     private final Tracer tracer;
     private final StoredLaneSnapshotLoader snapshotLoader;
+    private final PeriodicTaskScheduler periodicTasks;
     private final List<LaneCommitTracker> lanes = new ArrayList<>();
     private final Set<Integer> assigned = new HashSet<>();
     private final Set<Integer> reporting = new HashSet<>();
@@ -65,8 +67,6 @@ public final class LedgerWriter {
     private EventReader reader;
     private WriterGroupMembership membership;
     private LaneFollower follower;
-    private long timer;
-    private long lostCommitTimer = -1;
 
     /**
      * Creates a writer.
@@ -86,6 +86,7 @@ public final class LedgerWriter {
         this.snapshotLoader = snapshotLoader;
         this.clock = clock;
         this.tracer = tracer;
+        this.periodicTasks = new PeriodicTaskScheduler(vertx);
     }
 
     /**
@@ -102,10 +103,8 @@ public final class LedgerWriter {
                     return membership.join();
                 })
                 .map(joined -> {
-                    timer = vertx.setPeriodic(REPORT_MILLIS, tick -> report());
-                    LostCommitSender lostCommits = new LostCommitSender(log, ledger, lanes);
-                    lostCommitTimer =
-                            vertx.setPeriodic(LostCommitSender.INTERVAL.toMillis(), tick -> lostCommits.check());
+                    periodicTasks.every(REPORT_INTERVAL, this::report);
+                    periodicTasks.every(LostCommitSender.INTERVAL, new LostCommitSender(log, ledger, lanes)::check);
                     return this;
                 });
     }
@@ -307,8 +306,7 @@ public final class LedgerWriter {
      * @param readersDone completes when no caller needs {@link #lane} anymore; the lane states stay open until then
      */
     public Future<Void> close(Future<Void> readersDone) {
-        vertx.cancelTimer(timer);
-        vertx.cancelTimer(lostCommitTimer);
+        periodicTasks.stop();
         if (follower != null) {
             follower.close();
         }

@@ -6,6 +6,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.BrokerTimeRequestResponder;
 import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.runtime.MemberServiceDependencies;
+import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.platform.log.Topic;
 import health.countersign.platform.log.TopicLane;
 import health.countersign.store.engine.SqlSession;
@@ -13,6 +14,7 @@ import health.countersign.store.proposal.ProposalOutbox;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal.Summary;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -39,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * ledger is unavailable at startup, the proposals are checked later.
  */
 public final class StaleProposalExpirer {
-    private static final long POLL_MILLIS = 60_000;
+    private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
     private static final long TIMEOUT_MILLIS = 5_000;
     private static final long RETRY_MILLIS = 100;
     private static final int ATTEMPTS = 100;
@@ -70,7 +72,6 @@ public final class StaleProposalExpirer {
     private final MemberServiceDependencies memberContext;
     private final BrokerTimeRequestResponder time;
     private final StaleProposalExpiryPolicy retention;
-    private long timer;
 
     public StaleProposalExpirer(
             LocalMember self,
@@ -88,19 +89,15 @@ public final class StaleProposalExpirer {
      * before consuming from Kafka. The future never fails. If the first check is slow, the future completes after a
      * short timeout without waiting for it.
      */
-    public Future<Void> start() {
-        timer = memberContext.vertx().setPeriodic(POLL_MILLIS, tick -> poll());
+    public Future<Void> start(PeriodicTaskScheduler periodicTasks) {
+        periodicTasks.every(POLL_INTERVAL, this::poll);
         List<Integer> lanes =
                 IntStream.range(0, self.document().lanes()).boxed().toList();
         return check(lanes).timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).otherwiseEmpty();
     }
 
-    public void stop() {
-        memberContext.vertx().cancelTimer(timer);
-    }
-
     private void poll() {
-        Instant before = memberContext.clock().instant().minusMillis(POLL_MILLIS);
+        Instant before = memberContext.clock().instant().minus(POLL_INTERVAL);
         memberContext
                 .store()
                 .read(session -> new ProposalTable(session)

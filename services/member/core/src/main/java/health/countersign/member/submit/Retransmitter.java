@@ -15,7 +15,7 @@ import health.countersign.store.proposal.ProposalOutbox;
 import health.countersign.store.proposal.UncommittedSignedMessageRepository;
 import health.countersign.store.proposal.UncommittedSignedMessageRepository.SignedMessage;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -39,11 +39,10 @@ import java.util.stream.IntStream;
  * </ul>
  */
 public final class Retransmitter {
-    private static final long POLL_MILLIS = 5_000;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private static final Instant NOT_BEGUN = Instant.ofEpochMilli(Long.MAX_VALUE);
 
-    private final Vertx vertx;
     private final LocalMember self;
     private final StoreExecutor store;
     private final EventLog log;
@@ -53,10 +52,8 @@ public final class Retransmitter {
 
     private Supplier<Future<Set<TopicLane>>> lanes = () -> Future.succeededFuture(Set.of());
     private Future<Void> round = Future.succeededFuture();
-    private long timer;
 
-    public Retransmitter(Vertx vertx, LocalMember self, StoreExecutor store, EventLog log) {
-        this.vertx = vertx;
+    public Retransmitter(LocalMember self, StoreExecutor store, EventLog log) {
         this.self = self;
         this.store = store;
         this.log = log;
@@ -67,15 +64,11 @@ public final class Retransmitter {
      *
      * @param own supplies the lanes that are assigned to this replica
      */
-    public void start(Supplier<Future<Set<TopicLane>>> own) {
+    public void start(PeriodicTaskScheduler periodicTasks, Supplier<Future<Set<TopicLane>>> own) {
         lanes = own;
         IntStream.range(0, self.document().lanes()).forEach(truncatedLanes::add);
-        timer = vertx.setPeriodic(POLL_MILLIS, tick -> poll());
+        periodicTasks.every(POLL_INTERVAL, this::poll);
         poll();
-    }
-
-    public void stop() {
-        vertx.cancelTimer(timer);
     }
 
     /** Resends all messages of a lane after Kafka has lost the latest records of the lane's partition. */
