@@ -15,6 +15,7 @@ import static health.countersign.fhir.value.FhirJson.many;
 import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.ResourceStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,8 +42,12 @@ public final class Alerts {
             "dnr(/dni)?|dna(cp)?r|do not (resuscitate|attempt resuscitation)|(code|resuscitation) status|full code",
             Pattern.CASE_INSENSITIVE);
 
-    private static final Set<String> ENDED_STATUSES =
-            Set.of("inactive", "rejected", "revoked", "cancelled", "entered-in-error");
+    private static final Set<ResourceStatus> ENDED_STATUSES = Set.of(
+            ResourceStatus.INACTIVE,
+            ResourceStatus.REJECTED,
+            ResourceStatus.REVOKED,
+            ResourceStatus.CANCELLED,
+            ResourceStatus.ENTERED_IN_ERROR);
 
     private Alerts() {}
 
@@ -57,7 +62,7 @@ public final class Alerts {
                         .matches()
                 || concernsResuscitation(resource.path("valueCodeableConcept"));
         return qualifies
-                && !ENDED_STATUSES.contains(text(resource, "status"))
+                && !ENDED_STATUSES.contains(ResourceStatus.of(resource))
                 && !Resolution.of(resource, context).isPast()
                 && (Uncertainty.isDoubted(resource)
                         || !context.hasEnded(firstPresent(

@@ -11,6 +11,7 @@ import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.fhir.value.FhirJson;
+import health.countersign.fhir.value.ResourceStatus;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -61,7 +62,7 @@ public record Assertion(
     /** Reads the assertion of a resource. */
     public static Assertion of(JsonNode resource, Reading reading, ReadingContext context) {
         String type = text(resource, "resourceType");
-        String status = text(resource, "status");
+        ResourceStatus status = ResourceStatus.of(resource);
         List<JsonNode> dosages = DosageFormatter.dosagesOf(resource);
         JsonNode period = periodOf(resource, dosages);
         Stance stance = stanceOf(resource, reading);
@@ -82,10 +83,10 @@ public record Assertion(
         return new Assertion(
                 stance,
                 RecordedTime.of(when(!isAllergy && !isRefuted, start), context.zone()),
-                RecordedTime.of(firstOf(end, when(status.equals("completed"), start)), context.zone()),
+                RecordedTime.of(firstOf(end, when(status == ResourceStatus.COMPLETED, start)), context.zone()),
                 recordedTime(resource, when(stance == Stance.ENDED, end), context.zone()),
                 type.equals("MedicationRequest") && !StatusReader.isReported(resource),
-                status.equals("stopped") || isRefuted,
+                status == ResourceStatus.STOPPED || isRefuted,
                 MEDICATION_TYPES.contains(type) ? RegimenReader.measures(dosages, reading.title()) : List.of(),
                 DosageFormatter.format(dosages, context),
                 MEDICATION_TYPES.contains(type)
@@ -102,7 +103,7 @@ public record Assertion(
                 .filter(each -> each > 0)
                 .findFirst()
                 .orElse(30);
-        return text(dispense, "status").equals("completed")
+        return ResourceStatus.of(dispense) == ResourceStatus.COMPLETED
                 && !new PatientFacts(context.patient(), context).isDeceased()
                 && FhirDate.parse(text(dispense, "whenHandedOver"))
                         .filter(date -> Duration.between(date.end(context.zone()), context.now())
@@ -160,11 +161,11 @@ public record Assertion(
     }
 
     private static Stance stanceOf(JsonNode resource, Reading reading) {
-        String status = text(resource, "status");
-        if (reading.group() == Group.PAST || status.equals("not-done")) {
+        ResourceStatus status = ResourceStatus.of(resource);
+        if (reading.group() == Group.PAST || status == ResourceStatus.NOT_DONE) {
             return Stance.ENDED;
         }
-        if (List.of("on-hold", "not-taken").contains(status)
+        if (List.of(ResourceStatus.ON_HOLD, ResourceStatus.NOT_TAKEN).contains(status)
                 || isTrue(resource, "doNotPerform")
                 || !MedicationExtensions.nonadherence(resource).isEmpty()) {
             return Stance.PAUSED;

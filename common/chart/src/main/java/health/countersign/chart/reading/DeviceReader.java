@@ -18,6 +18,7 @@ import static health.countersign.fhir.value.FhirJson.many;
 import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.ResourceStatus;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -37,7 +38,8 @@ final class DeviceReader {
             Pattern.CASE_INSENSITIVE);
 
     private static final Pattern NEGATION = Pattern.compile("(no|none|keine?)( |$)", Pattern.CASE_INSENSITIVE);
-    private static final Set<String> ENDED_STATUSES = Set.of("inactive", "completed", "stopped");
+    private static final Set<ResourceStatus> ENDED_STATUSES =
+            Set.of(ResourceStatus.INACTIVE, ResourceStatus.COMPLETED, ResourceStatus.STOPPED);
 
     private DeviceReader() {}
 
@@ -70,13 +72,13 @@ final class DeviceReader {
 
     /** A Device without a patient is equipment, such as a laboratory's analyzer. */
     private static boolean isInUse(JsonNode resource, ReadingContext context) {
-        String status = text(resource, "status");
+        ResourceStatus status = ResourceStatus.of(resource);
         boolean isEnded = (ENDED_STATUSES.contains(status) || context.hasEnded(resource.path("timingPeriod")))
                 && !Uncertainty.isDoubted(resource);
         return (has(resource, "patient") || has(resource, "subject"))
                 && !isEnded
-                && !status.equals("intended")
-                && !status.equals("entered-in-error");
+                && status != ResourceStatus.INTENDED
+                && status != ResourceStatus.ENTERED_IN_ERROR;
     }
 
     /** A device with safety information, or with only a unique device identifier, may be an implant. */

@@ -14,6 +14,7 @@ import static health.countersign.fhir.value.FhirJson.many;
 import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.ResourceStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,8 @@ import java.util.Set;
 /** Reads a MedicationRequest or a MedicationStatement, and decides whether the patient takes the medication today. */
 final class MedicationReader {
     /** These statuses record a decision, which takes precedence over the planned dates. */
-    private static final Set<String> STOPPED_STATUSES = Set.of("stopped", "cancelled", "entered-in-error");
+    private static final Set<ResourceStatus> STOPPED_STATUSES =
+            Set.of(ResourceStatus.STOPPED, ResourceStatus.CANCELLED, ResourceStatus.ENTERED_IN_ERROR);
 
     private record Classification(Group group, String label) {}
 
@@ -54,7 +56,7 @@ final class MedicationReader {
     }
 
     private static Classification classify(JsonNode resource, ReadingContext context) {
-        String status = text(resource, "status");
+        ResourceStatus status = ResourceStatus.of(resource);
         if (STOPPED_STATUSES.contains(status)) {
             return new Classification(Group.PAST, "");
         }
@@ -78,7 +80,7 @@ final class MedicationReader {
 
     /** Classifies a medication with a recorded end: the status {@code completed}, or an end date that has passed. */
     private static Optional<Classification> classifyByEnd(JsonNode resource, MedicationSchedule schedule) {
-        boolean isCompleted = text(resource, "status").equals("completed");
+        boolean isCompleted = ResourceStatus.of(resource) == ResourceStatus.COMPLETED;
         boolean isOver = schedule.isOver();
         if (!isCompleted && !isOver) {
             return Optional.empty();
@@ -92,15 +94,16 @@ final class MedicationReader {
     }
 
     private static Classification classifyWithoutEnd(JsonNode resource, String doubt) {
-        String status = text(resource, "status");
+        ResourceStatus status = ResourceStatus.of(resource);
         if (!doubt.isEmpty()
-                || !status.equals("active")
+                || status != ResourceStatus.ACTIVE
                 || isTrue(resource, "doNotPerform")
                 || StatusReader.isTentative(resource)
                 || !MedicationExtensions.nonadherence(resource).isEmpty()
                 || !StatusReader.modifiers(resource).isEmpty()
                 || Uncertainty.isDoubted(resource)) {
-            return new Classification(Group.UNCERTAIN, firstOf(doubt, when(status.isEmpty(), "status unknown")));
+            return new Classification(
+                    Group.UNCERTAIN, firstOf(doubt, when(status == ResourceStatus.ABSENT, "status unknown")));
         }
         return new Classification(Group.CURRENT, "");
     }

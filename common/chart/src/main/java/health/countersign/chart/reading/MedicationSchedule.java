@@ -14,6 +14,7 @@ import static health.countersign.fhir.value.FhirJson.many;
 import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.ResourceStatus;
 import java.util.Comparator;
 import java.util.List;
 
@@ -46,7 +47,7 @@ record MedicationSchedule(JsonNode resource, ReadingContext context) {
                 .filter(Double::isFinite)
                 .min()
                 .orElse(Double.NaN);
-        boolean isReversed = !text(resource, "status").equals("completed")
+        boolean isReversed = ResourceStatus.of(resource) != ResourceStatus.COMPLETED
                 && periods.stream().anyMatch(period -> context.isAfter(text(period, "start"), text(period, "end")));
         return firstOf(
                 Uncertainty.endsLater(firstOf(texts(ends, end -> when(context.isFuture(end), end)))),
@@ -90,7 +91,7 @@ record MedicationSchedule(JsonNode resource, ReadingContext context) {
 
     /** Returns the reason for doubt if the medication was listed as active after it should have ended. */
     private String listedAfterEnd(double daysSinceEnd) {
-        if (!text(resource, "status").equals("active")) {
+        if (ResourceStatus.of(resource) != ResourceStatus.ACTIVE) {
             return "";
         }
         JsonNode documentTime =

@@ -14,6 +14,7 @@ import static health.countersign.fhir.value.FhirJson.many;
 import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.ResourceStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -123,7 +124,7 @@ public final class PregnancyStatus {
         if (!type.equals("Observation")
                 || has(resource, "valueQuantity")
                 || has(resource, "focus")
-                || text(resource, "status").equals("cancelled")) {
+                || ResourceStatus.of(resource) == ResourceStatus.CANCELLED) {
             return Statement.NONE;
         }
         JsonNode value = firstPresent(resource, "valueCodeableConcept", "valueString", "valueBoolean");

@@ -17,6 +17,7 @@ import static health.countersign.fhir.value.FhirJson.many;
 import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.ResourceStatus;
 import java.util.List;
 
 /**
@@ -62,7 +63,7 @@ public final class ResourceReader {
     /** Returns whether a resource was recorded by mistake. Such a resource belongs in no clinical list. */
     public static boolean isEnteredInError(JsonNode resource) {
         return List.of(text(resource, "status"), text(resource, "docStatus"), StatusReader.verificationStatus(resource))
-                .contains("entered-in-error");
+                .contains(ResourceStatus.ENTERED_IN_ERROR.code());
     }
 
     /** Returns whether a request is only a proposal, a plan or an option, and so authorizes nothing. */

@@ -13,9 +13,9 @@ import static health.countersign.fhir.value.FhirJson.firstPresent;
 import static health.countersign.fhir.value.FhirJson.flatten;
 import static health.countersign.fhir.value.FhirJson.has;
 import static health.countersign.fhir.value.FhirJson.many;
-import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.fhir.value.ResourceStatus;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -23,8 +23,14 @@ import java.util.function.UnaryOperator;
 
 /** Reads an Encounter or an Appointment. A planned or canceled visit has not taken place. */
 final class VisitReader {
-    private static final Set<String> CANCELED = Set.of("cancelled", "noshow", "entered-in-error");
-    private static final Set<String> PLANNED = Set.of("planned", "proposed", "pending", "booked", "waitlist");
+    private static final Set<ResourceStatus> CANCELED =
+            Set.of(ResourceStatus.CANCELLED, ResourceStatus.NOSHOW, ResourceStatus.ENTERED_IN_ERROR);
+    private static final Set<ResourceStatus> PLANNED = Set.of(
+            ResourceStatus.PLANNED,
+            ResourceStatus.PROPOSED,
+            ResourceStatus.PENDING,
+            ResourceStatus.BOOKED,
+            ResourceStatus.WAITLIST);
 
     private VisitReader() {}
 
@@ -51,7 +57,7 @@ final class VisitReader {
 
     /** A visit that is still marked as planned after its date is uncertain. */
     static Group classify(JsonNode visit, ReadingContext context) {
-        String status = text(visit, "status");
+        ResourceStatus status = ResourceStatus.of(visit);
         String date = ClinicalTime.dateOf(visit);
         if (CANCELED.contains(status)) {
             return Group.CANCELED;

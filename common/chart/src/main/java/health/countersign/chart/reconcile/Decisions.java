@@ -8,6 +8,7 @@ import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.chart.reading.RecordedTime;
+import health.countersign.fhir.value.ResourceStatus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +25,8 @@ final class Decisions {
     /** A FHIR reference cannot leave its card, so a decision names entries by this identifier. */
     private static final String ENTRIES = "https://countersign.health/entry";
 
-    private static final Set<String> VALID_STATUSES = Set.of("final", "amended", "corrected");
+    private static final Set<ResourceStatus> VALID_STATUSES =
+            Set.of(ResourceStatus.FINAL, ResourceStatus.AMENDED, ResourceStatus.CORRECTED);
 
     private final Map<String, Decision> settlements = new HashMap<>();
     private final Map<String, Decision> separations = new HashMap<>();
@@ -39,7 +41,7 @@ final class Decisions {
 
     <T> Decisions(List<RecordEntry<T>> issues) {
         List<RecordEntry<T>> ordered = issues.stream()
-                .filter(issue -> VALID_STATUSES.contains(text(issue.resource(), "status")))
+                .filter(issue -> VALID_STATUSES.contains(ResourceStatus.of(issue.resource())))
                 .sorted(Comparator.comparing((RecordEntry<T> issue) ->
                                 timeOf(issue).instant().orElse(Instant.EPOCH))
                         .thenComparing(Decisions::timeOf, RecordedTime.OLDEST_FIRST)

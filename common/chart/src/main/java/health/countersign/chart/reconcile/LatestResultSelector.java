@@ -5,6 +5,7 @@ import static health.countersign.fhir.value.FhirJson.text;
 import health.countersign.chart.reading.ReadingContext;
 import health.countersign.chart.reading.RecordedTime;
 import health.countersign.chart.reading.TestIdentity;
+import health.countersign.fhir.value.ResourceStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -85,7 +86,7 @@ final class LatestResultSelector {
     private static <T> Stream<Measurement<T>> findCorrectedInSlot(List<Measurement<T>> results) {
         return results.stream()
                 .filter(each -> stageOf(each) != Stage.PRELIMINARY
-                        && !text(each.resource(), "status").equals("unknown")
+                        && ResourceStatus.of(each.resource()) != ResourceStatus.UNKNOWN
                         && TestIdentity.isConclusive(each.resource()))
                 .reduce((found, each) ->
                         corrects(each, found) || stageOf(each).compareTo(stageOf(found)) > 0 ? each : found)
@@ -127,9 +128,9 @@ final class LatestResultSelector {
 
     private static Stage stageOf(Measurement<?> result) {
         return result.entries().stream()
-                .map(entry -> switch (text(entry.resource(), "status")) {
-                    case "corrected", "amended" -> Stage.CORRECTED;
-                    case "preliminary", "registered" -> Stage.PRELIMINARY;
+                .map(entry -> switch (ResourceStatus.of(entry.resource())) {
+                    case CORRECTED, AMENDED -> Stage.CORRECTED;
+                    case PRELIMINARY, REGISTERED -> Stage.PRELIMINARY;
                     default -> Stage.FINAL;
                 })
                 .max(Comparator.naturalOrder())

@@ -8,6 +8,7 @@ import health.countersign.chart.reading.ResourceReader;
 import health.countersign.clinical.warning.rules.WarningEvaluator;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.fhir.value.ResourceStatus;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,8 @@ record WrittenDraft(int index, CardId card, JsonNode resource) {
     private static final Duration MAX_AGE = Duration.ofDays(2);
 
     private static final Set<Group> MEDICATIONS_IN_FORCE = Set.of(Group.CURRENT, Group.UNCERTAIN);
-    private static final Set<String> OPEN_STATUSES = Set.of("draft", "active", "on-hold");
+    private static final Set<ResourceStatus> OPEN_STATUSES =
+            Set.of(ResourceStatus.DRAFT, ResourceStatus.ACTIVE, ResourceStatus.ON_HOLD);
 
     /** Returns whether the entry is an order in force, or a recent or undated measurement or dose. */
     boolean isDue(Instant now) {
@@ -36,8 +38,7 @@ record WrittenDraft(int index, CardId card, JsonNode resource) {
                 Instant time = ClinicalTime.instantOf(resource, ZoneOffset.UTC);
                 yield time.equals(Instant.MIN) || time.isAfter(now.minus(MAX_AGE));
             }
-            case "ServiceRequest" ->
-                OPEN_STATUSES.contains(resource.path("status").asText());
+            case "ServiceRequest" -> OPEN_STATUSES.contains(ResourceStatus.of(resource));
             default ->
                 MEDICATIONS_IN_FORCE.contains(
                         ResourceReader.read(resource, ReadingContext.of(Clock.fixed(now, ZoneOffset.UTC)))

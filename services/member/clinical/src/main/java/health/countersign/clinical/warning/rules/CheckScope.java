@@ -6,13 +6,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.chart.reading.Assertion;
 import health.countersign.chart.reading.ClinicalTime;
 import health.countersign.chart.reading.ReadingContext;
+import health.countersign.fhir.value.ResourceStatus;
 import java.time.Duration;
 import java.util.Set;
 
 /** Decides which resources get warnings: those on which someone can still act. */
 final class CheckScope {
-    private static final Set<String> CLOSED_STATUSES =
-            Set.of("stopped", "cancelled", "revoked", "declined", "not-done", "not-taken", "entered-in-error");
+    private static final Set<ResourceStatus> CLOSED_STATUSES = Set.of(
+            ResourceStatus.STOPPED,
+            ResourceStatus.CANCELLED,
+            ResourceStatus.REVOKED,
+            ResourceStatus.DECLINED,
+            ResourceStatus.NOT_DONE,
+            ResourceStatus.NOT_TAKEN,
+            ResourceStatus.ENTERED_IN_ERROR);
     /** A dose that was given earlier is history. */
     private static final Duration MAX_AGE_OF_DOSE = Duration.ofDays(2);
 
@@ -20,12 +27,12 @@ final class CheckScope {
 
     /** Returns whether the type and the status of a resource allow a warning. */
     static boolean includes(JsonNode resource) {
-        String status = text(resource, "status");
+        ResourceStatus status = ResourceStatus.of(resource);
         if (CLOSED_STATUSES.contains(status) || resource.path("doNotPerform").booleanValue()) {
             return false;
         }
         return switch (text(resource, "resourceType")) {
-            case "MedicationRequest", "MedicationStatement", "ServiceRequest" -> !status.equals("completed");
+            case "MedicationRequest", "MedicationStatement", "ServiceRequest" -> status != ResourceStatus.COMPLETED;
             case "MedicationDispense", "MedicationAdministration", "Immunization" -> true;
             case "Observation" -> VitalSignCheck.isMeasurement(resource);
             default -> false;
@@ -36,7 +43,7 @@ final class CheckScope {
     static boolean isOpenMedication(Item<?> draft) {
         JsonNode resource = draft.resource();
         ReadingContext context = draft.context();
-        boolean isCompleted = text(resource, "status").equals("completed");
+        boolean isCompleted = ResourceStatus.of(resource) == ResourceStatus.COMPLETED;
         return switch (draft.type()) {
             case "MedicationRequest", "MedicationStatement" ->
                 Item.isInForce(draft.reading().group());
@@ -52,7 +59,7 @@ final class CheckScope {
 
     /** Returns whether a stored medication is one that the patient is meant to take, or may be taking. */
     static boolean mayBeTaken(JsonNode medication) {
-        return !CLOSED_STATUSES.contains(text(medication, "status"))
+        return !CLOSED_STATUSES.contains(ResourceStatus.of(medication))
                 && !medication.path("doNotPerform").booleanValue();
     }
 }

@@ -18,6 +18,7 @@ import health.countersign.chart.reading.ResourceReader;
 import health.countersign.chart.reading.TestIdentity;
 import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.fhir.value.BidiText;
+import health.countersign.fhir.value.ResourceStatus;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -34,8 +35,13 @@ record PerformedTest<T>(RecordEntry<T> entry, CodedName name, RecordedTime time,
     static final List<String> TYPES = List.of("DiagnosticReport", "Observation", "ImagingStudy", "Procedure");
 
     private static final int MAX_REPORTED_VALUES = 12;
-    private static final Set<String> REPORT_STATUSES =
-            Set.of("partial", "preliminary", "final", "amended", "corrected", "appended");
+    private static final Set<ResourceStatus> REPORT_STATUSES = Set.of(
+            ResourceStatus.PARTIAL,
+            ResourceStatus.PRELIMINARY,
+            ResourceStatus.FINAL,
+            ResourceStatus.AMENDED,
+            ResourceStatus.CORRECTED,
+            ResourceStatus.APPENDED);
     private static final Pattern SIDE = Pattern.compile("(?i)\\b(left|right|links|rechts)\\b");
 
     /**
@@ -64,7 +70,7 @@ record PerformedTest<T>(RecordEntry<T> entry, CodedName name, RecordedTime time,
     /** Returns whether the test was completed for the patient. Surveys and vital signs are repeated at will. */
     boolean hasResult() {
         JsonNode resource = entry.resource();
-        String status = text(resource, "status");
+        ResourceStatus status = ResourceStatus.of(resource);
         return switch (type()) {
             case "Observation" ->
                 TestIdentity.hasUsableValue(resource)
@@ -73,8 +79,8 @@ record PerformedTest<T>(RecordEntry<T> entry, CodedName name, RecordedTime time,
                         && !VitalSignCheck.isMeasurement(resource)
                         && !resource.path("category").toString().matches(".*\"(survey|vital-signs|social-history)\".*");
             case "DiagnosticReport" -> REPORT_STATUSES.contains(status);
-            case "ImagingStudy" -> status.equals("available");
-            default -> status.equals("completed");
+            case "ImagingStudy" -> status == ResourceStatus.AVAILABLE;
+            default -> status == ResourceStatus.COMPLETED;
         };
     }
 
