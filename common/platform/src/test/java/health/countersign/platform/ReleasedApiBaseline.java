@@ -2,6 +2,7 @@ package health.countersign.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.processes.RepositoryFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  * {@code -DwriteReleased} to write the files.
  */
 public final class ReleasedApiBaseline {
-    private static final Path RELEASED = Path.of("../../infra/released");
+    private static final Path RELEASED = RepositoryFiles.resolve("infra/released");
     private static final Path REMOVED = RELEASED.resolve("removed");
 
     private ReleasedApiBaseline() {}
