@@ -29,6 +29,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests consumers in a consumer group against a real broker. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public class EventConsumerIT {
 

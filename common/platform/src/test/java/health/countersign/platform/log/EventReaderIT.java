@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests readers without a consumer group against a real broker. */
 public class EventReaderIT {
     private static final Topic TOPIC = Topic.OUTCOMES;
 
