@@ -8,7 +8,7 @@ import health.countersign.fhir.search.SearchParamType;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchParameterRegistry;
 import health.countersign.fhirapi.audit.AuditEventRenderer;
-import health.countersign.member.claim.LimitedWriterCheck;
+import health.countersign.member.billing.LimitedWriterCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.auth.SmartConfiguration;
 import health.countersign.rules.resource.DirectoryContentPolicy;

@@ -7,7 +7,7 @@ import health.countersign.store.engine.KeyColumn;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreMetadata;
 import health.countersign.store.entry.PatientIndex;
-import health.countersign.store.entry.StaleReceivableTable;
+import health.countersign.store.receivable.StaleReceivableTable;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Collections;

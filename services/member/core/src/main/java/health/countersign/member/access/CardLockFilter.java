@@ -1,7 +1,7 @@
 package health.countersign.member.access;
 
-import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
+import health.countersign.member.billing.OwnClaimFinder;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CommittedEntryFinder;
@@ -72,7 +72,7 @@ final class CardLockFilter {
     boolean allows(AuthoredEntry entry) {
         return entry.author().equals(finder.self())
                 || servesAll(entry.type(), entry.card())
-                || (ClaimIndex.TYPES.contains(entry.type())
+                || (OwnClaimFinder.covers(entry.type())
                         && financialRecord(entry.card())
                                 .kept()
                                 .contains(new OwnClaimFinder.EntryId(entry.card(), entry.type(), entry.id())));

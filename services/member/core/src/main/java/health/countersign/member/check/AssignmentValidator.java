@@ -3,7 +3,7 @@ package health.countersign.member.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.member.access.ResourceAccessPolicy;
-import health.countersign.member.claim.ClaimPayerResolver;
+import health.countersign.member.billing.ClaimPayerResolver;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;

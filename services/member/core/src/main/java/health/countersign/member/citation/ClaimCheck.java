@@ -4,7 +4,7 @@ import health.countersign.domain.Confidentiality;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.StrictObjectReader;
-import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.billing.ConfidentialCare;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.content.Content;
 import java.util.List;

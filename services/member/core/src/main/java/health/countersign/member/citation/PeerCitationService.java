@@ -2,9 +2,9 @@ package health.countersign.member.citation;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.member.billing.ConfidentialCare;
 import health.countersign.member.citation.CitationResponse.Status;
 import health.countersign.member.citation.RemoteCitationClient.Options;
-import health.countersign.member.claim.ConfidentialCare;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.auth.PeerServiceCallDependencies;

@@ -9,7 +9,7 @@ import health.countersign.domain.StrictObjectReader;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
-import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.billing.ConfidentialCare;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.client.BoundedHttpClient.Reply;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
-import health.countersign.member.card.BillingEntryLoader;
+import health.countersign.member.billing.BillingEntryLoader;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;

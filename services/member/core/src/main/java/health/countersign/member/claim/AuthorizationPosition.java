@@ -2,7 +2,7 @@ package health.countersign.member.claim;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
-import health.countersign.store.entry.AuthorizationIndexTable.Deadline;
+import health.countersign.store.receivable.AuthorizationIndexTable.Deadline;
 import java.time.Instant;
 import java.util.Comparator;
 

@@ -2,8 +2,8 @@ package health.countersign.member.claim;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.OrganizationId;
-import health.countersign.store.entry.AuthorizationIndexTable;
-import health.countersign.store.entry.AuthorizationIndexTable.Selection;
+import health.countersign.store.receivable.AuthorizationIndexTable;
+import health.countersign.store.receivable.AuthorizationIndexTable.Selection;
 import java.time.Instant;
 import java.time.Year;
 import java.time.ZoneOffset;

@@ -15,6 +15,7 @@ import health.countersign.accounts.authorization.PasExtension;
 import health.countersign.accounts.authorization.ServiceCode;
 import health.countersign.accounts.authorization.ServiceScope;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.billing.SignedVersion;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.VersionHistoryReader;
 import java.util.Map;

@@ -4,7 +4,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.platform.SequentialFutures;
-import health.countersign.store.entry.StaleReceivableTable;
+import health.countersign.store.receivable.StaleReceivableTable;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.InstantSource;

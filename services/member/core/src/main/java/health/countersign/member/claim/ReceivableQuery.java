@@ -3,7 +3,7 @@ package health.countersign.member.claim;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
-import health.countersign.store.entry.ReceivableIndexTable;
+import health.countersign.store.receivable.ReceivableIndexTable;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package health.countersign.member.label;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Section;
-import health.countersign.member.submit.BilledCare;
+import health.countersign.member.billing.BilledCare;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;

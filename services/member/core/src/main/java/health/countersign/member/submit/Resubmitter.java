@@ -7,6 +7,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.billing.BilledCare;
 import health.countersign.member.card.CardHandoverApplier;
 import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.card.ConsentAccessEvaluator;

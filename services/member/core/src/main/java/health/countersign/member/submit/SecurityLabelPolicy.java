@@ -8,7 +8,7 @@ import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
-import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.billing.ConfidentialCare;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;

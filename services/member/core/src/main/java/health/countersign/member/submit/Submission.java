@@ -10,6 +10,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.billing.BilledCare;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;
 import java.time.Duration;

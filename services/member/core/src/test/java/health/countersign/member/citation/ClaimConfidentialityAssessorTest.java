@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import health.countersign.domain.CardId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
-import health.countersign.member.claim.ConfidentialCare;
+import health.countersign.member.billing.ConfidentialCare;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.http.Cancellation;

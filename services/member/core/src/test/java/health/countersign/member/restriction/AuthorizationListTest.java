@@ -14,7 +14,7 @@ import health.countersign.member.claim.AuthorizationQuery;
 import health.countersign.member.claim.ReceivableIndexRefresher;
 import health.countersign.member.erasure.ErasureFixture;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.store.entry.AuthorizationIndexTable;
+import health.countersign.store.receivable.AuthorizationIndexTable;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -10,7 +10,7 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
-import health.countersign.member.claim.SignedVersion;
+import health.countersign.member.billing.SignedVersion;
 import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.rules.EntryOrigin;
 import health.countersign.store.content.Content;

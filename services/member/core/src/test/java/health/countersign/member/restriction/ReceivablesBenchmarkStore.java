@@ -14,7 +14,7 @@ import health.countersign.store.TestStoreFactory;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.StaleReceivableTable;
+import health.countersign.store.receivable.StaleReceivableTable;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.InstantSource;

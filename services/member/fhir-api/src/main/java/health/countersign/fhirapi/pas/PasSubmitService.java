@@ -3,7 +3,7 @@ package health.countersign.fhirapi.pas;
 import health.countersign.fhirapi.plan.BundleRequest.Sender;
 import health.countersign.fhirapi.write.FhirWriter;
 import health.countersign.member.api.SharedApiDependencies;
-import health.countersign.member.claim.LimitedWriterCheck;
+import health.countersign.member.billing.LimitedWriterCheck;
 import health.countersign.member.evidence.RequestEvidenceService;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.http.Problems;

@@ -1,7 +1,7 @@
 package health.countersign.fhirapi.plan;
 
 import health.countersign.domain.Section;
-import health.countersign.member.claim.LimitedWriterCheck;
+import health.countersign.member.billing.LimitedWriterCheck;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.resource.ResourceSectionTable;
 

@@ -6,7 +6,7 @@ import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
-import health.countersign.member.claim.ClaimPayerResolver;
+import health.countersign.member.billing.ClaimPayerResolver;
 import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.SecurityLabels;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Parties;
-import health.countersign.member.submit.BilledCare;
+import health.countersign.member.billing.BilledCare;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;

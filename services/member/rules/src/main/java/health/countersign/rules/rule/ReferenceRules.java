@@ -9,6 +9,7 @@ import health.countersign.fhir.value.FhirReference.Kind;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.rules.CardEntry;
+import health.countersign.rules.PatientReferenceChecker;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewRule;
 import health.countersign.rules.ReviewerCardView;

@@ -7,6 +7,14 @@ import health.countersign.accounts.authorization.DeadlinePolicy;
 import health.countersign.accounts.authorization.DecisionDefect;
 import health.countersign.rules.RuleSet.RatedRule;
 import health.countersign.rules.RuleSettings;
+import health.countersign.rules.billing.AmountRules;
+import health.countersign.rules.billing.AuthorizationRules;
+import health.countersign.rules.billing.ClaimCoverageRules;
+import health.countersign.rules.billing.ClaimResponseRules;
+import health.countersign.rules.billing.ClaimRules;
+import health.countersign.rules.billing.DuplicateBusinessEventRules;
+import health.countersign.rules.billing.PaymentRules;
+import health.countersign.rules.billing.PostingRules;
 import java.util.List;
 import java.util.stream.Stream;
 

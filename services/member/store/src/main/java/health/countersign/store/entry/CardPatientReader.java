@@ -61,7 +61,7 @@ public final class CardPatientReader {
     }
 
     /** Returns the other cards that this card's Patient resources link to. */
-    SortedSet<CardId> linked() {
+    public SortedSet<CardId> linked() {
         return cards(linkReferences());
     }
 
