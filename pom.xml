@@ -39,6 +39,7 @@
     <module>services/member/rest-api</module>
     <module>services/member/fhir-api</module>
     <module>services/member/clinical</module>
+    <module>services/member/claims</module>
     <module>services/member/page</module>
     <module>services/member/server</module>
     <module>services/medical</module>
@@ -333,6 +334,17 @@
           <groupId>health.countersign</groupId>
           <artifactId>countersign-clinical</artifactId>
           <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>health.countersign</groupId>
+          <artifactId>countersign-claims</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>health.countersign</groupId>
+          <artifactId>countersign-claims</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
         </dependency>
         <dependency>
           <groupId>health.countersign</groupId>

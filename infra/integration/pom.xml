@@ -60,6 +60,12 @@
     </dependency>
     <dependency>
       <groupId>health.countersign</groupId>
+      <artifactId>countersign-claims</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
       <artifactId>countersign-server</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
@@ -195,6 +201,7 @@
           <dependenciesToScan>
             <dependency>health.countersign:countersign-store:test-jar</dependency>
             <dependency>health.countersign:countersign-member:test-jar</dependency>
+            <dependency>health.countersign:countersign-claims:test-jar</dependency>
             <dependency>health.countersign:countersign-server:test-jar</dependency>
             <dependency>health.countersign:countersign-bigchaindb:test-jar</dependency>
             <dependency>health.countersign:countersign-kafka:test-jar</dependency>

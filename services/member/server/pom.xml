@@ -35,6 +35,10 @@
     </dependency>
     <dependency>
       <groupId>health.countersign</groupId>
+      <artifactId>countersign-claims</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
       <artifactId>countersign-page</artifactId>
     </dependency>
     <dependency>

@@ -8,7 +8,7 @@ import static health.countersign.processes.Eventually.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import health.countersign.member.evidence.RequestEvidenceService;
+import health.countersign.claims.authorization.RequestEvidenceService;
 import health.countersign.rules.resource.MemberReferenceResolver;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;

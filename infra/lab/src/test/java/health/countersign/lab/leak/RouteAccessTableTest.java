@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import health.countersign.claims.ClaimsCapability;
 import health.countersign.clinical.ClinicalCapability;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
@@ -176,6 +177,7 @@ class RouteAccessTableTest {
         fhir.mountOpen(router);
         fhir.mount(router);
         clinical.mount(router);
+        new ClaimsCapability(context).mount(router);
         return router;
     }
 

@@ -121,7 +121,6 @@ public final class FhirApi implements Capability {
         new BulkExportApi(member.self(), store, requests, new ExportService(store, auditor, member.clock()))
                 .mount(router);
         new GroupApi(store, requests, auditor).mount(router);
-        new PasApi(member, requests, writer).mount(router);
         new FhirOperationsApi(store, requests, read, validation).mount(router);
         // Rejects unsupported interactions. This route must come after the routes of supported $operations, and before
         // the generic routes for types and ids. Otherwise the generic routes would mistake the name of an unsupported

@@ -70,7 +70,7 @@ public record FhirCallerAndParameterParser(
     }
 
     /** Returns the sender of a write request whose response is due at a time in epoch milliseconds. */
-    Sender senderWithDeadline(RoutingContext context, long deadline) {
+    public Sender senderWithDeadline(RoutingContext context, long deadline) {
         Caller caller = caller(context);
         HttpServerRequest request = context.request();
         return new Sender(
@@ -117,7 +117,7 @@ public record FhirCallerAndParameterParser(
      * Sends a response that can contain FHIR resources. Attachment data that the server moved to separate files is put
      * back into the resources.
      */
-    Future<Void> send(RoutingContext context, ApiResponse response) {
+    public Future<Void> send(RoutingContext context, ApiResponse response) {
         return downloads.send(context, response);
     }
 
@@ -142,7 +142,7 @@ public record FhirCallerAndParameterParser(
     }
 
     /** Returns the base URL for links, without a trailing slash. */
-    String baseUrl(RoutingContext context) {
+    public String baseUrl(RoutingContext context) {
         HttpServerRequest request = context.request();
         String url = settings.publicUrl()
                 .map(URI::toString)
@@ -163,7 +163,7 @@ public record FhirCallerAndParameterParser(
     /**
      * Returns a supplier of the body, to be called on a worker thread. The body must be JSON, and may be gzip-encoded.
      */
-    static Supplier<byte[]> body(RoutingContext context) {
+    public static Supplier<byte[]> body(RoutingContext context) {
         Supplier<byte[]> body = GzipCodec.body(context);
         String type = context.request().getHeader("content-type");
         if (type != null && !type.toLowerCase(Locale.ROOT).contains("json")) {

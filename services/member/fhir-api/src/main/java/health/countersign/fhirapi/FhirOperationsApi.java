@@ -50,8 +50,6 @@ record FhirOperationsApi(
             router.post("/fhir/Patient/" + dollar + "match").handler(matches::match);
             router.post("/fhir/Patient/" + dollar + "check-erased")
                     .handler(new ErasedDataCheckApi(store, requests)::check);
-            router.post("/fhir/CoverageEligibilityRequest/" + dollar + "submit")
-                    .handler(new EligibilityApi(reads.self(), store, requests, reads.auditor())::submit);
             router.post("/fhir/:type/" + dollar + "validate").handler(this::validate);
             router.post("/fhir/:type/:id/" + dollar + "validate").handler(this::validate);
         }

@@ -37,7 +37,7 @@ public record FhirReadAndSearchApi(
         AccessAuditor auditor,
         List<SearchOperation> operations) {
     /** The prefix that marks an action in the access audit log as a FHIR request. */
-    static final String AUDIT_PREFIX = "fhir ";
+    public static final String AUDIT_PREFIX = "fhir ";
 
     void mount(Router router) {
         for (String path : List.of(":type/:id/_history/:version", ":type/:id/_history", ":type/:id", ":type")) {

@@ -26,7 +26,7 @@ public record FhirSettings(
         @Default("false") boolean usCore,
         Optional<Path> rxnormDirectory) {
     /** The maximum time that a write request can wait for the outcome of its change. */
-    static final Duration MAX_WAIT = Duration.ofSeconds(25);
+    public static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
     public FhirSettings {
         if (publicUrl

@@ -113,7 +113,7 @@ public final class BundleTestDriver implements AutoCloseable {
         return fileSender(organization, card, Sender.Handling.IMPORT);
     }
 
-    Sender fileSender(String organization, Optional<CardId> card, Sender.Handling handling) {
+    public Sender fileSender(String organization, Optional<CardId> card, Sender.Handling handling) {
         return new Sender(
                 sender(organization).caller(),
                 BASE,
@@ -288,7 +288,7 @@ public final class BundleTestDriver implements AutoCloseable {
     }
 
     /** Returns a resource as the FHIR clients of an organization see it. */
-    JsonNode read(String organization, String type, String name) {
+    public JsonNode read(String organization, String type, String name) {
         return consortium.member(organization).read(session -> {
             ResourceRepository resources = new ResourceRepository(session);
             String json = new FhirResourceRenderer(resources, Instant.now())
@@ -314,7 +314,7 @@ public final class BundleTestDriver implements AutoCloseable {
      * Returns a Bundle entry that creates a resource with POST. {@code fullUrl} is the resource's URL in the file or
      * server that it comes from.
      */
-    static ObjectNode post(String fullUrl, JsonNode resource) {
+    public static ObjectNode post(String fullUrl, JsonNode resource) {
         return request("POST", fullUrl, resource, resource.path("resourceType").asText());
     }
 

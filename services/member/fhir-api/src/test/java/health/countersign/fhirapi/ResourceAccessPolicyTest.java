@@ -33,6 +33,7 @@ import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.member.report.CardProofBuilder;
+import health.countersign.member.report.EntryFieldSource;
 import health.countersign.member.report.FindingCatalog;
 import health.countersign.member.report.ProposalStatusRenderer;
 import health.countersign.member.report.SubmittedChangeFinder;
@@ -464,7 +465,7 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
     private JsonNode rest(Caller caller, CardDocument document) {
         LocalMember self = member(caller).self();
         CardJsonRenderer renderer =
-                new CardJsonRenderer(self, new ProposalStatusRenderer(self, new FindingCatalog(Map.of())));
+                new CardJsonRenderer(self, new ProposalStatusRenderer(self, new FindingCatalog(Map.of())), EntryFieldSource.NONE);
         return FhirJsonCodec.read(FhirJsonCodec.bytes(member(caller)
                 .read(session -> document.render(renderer, policy(session, caller), card))
                 .orElseThrow()));

@@ -8,6 +8,7 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.report.CardJsonRenderer;
+import health.countersign.member.report.EntryFieldSource;
 import health.countersign.member.report.FindingCatalog;
 import health.countersign.member.report.ProposalStatusRenderer;
 import health.countersign.platform.auth.Caller;
@@ -51,7 +52,7 @@ class StoredAdjustmentReferenceTest extends InMemoryConsortiumTestBase {
 
     private String history(Caller caller, CardId card) {
         CardJsonRenderer renderer = new CardJsonRenderer(
-                hospital.self(), new ProposalStatusRenderer(hospital.self(), new FindingCatalog(Map.of())));
+                hospital.self(), new ProposalStatusRenderer(hospital.self(), new FindingCatalog(Map.of())), EntryFieldSource.NONE);
         return hospital.read(session -> {
             ResourceAccessPolicy access =
                     ResourceAccessPolicy.of(new ResourceRepository(session), caller, SmartScopeOperation.READ);

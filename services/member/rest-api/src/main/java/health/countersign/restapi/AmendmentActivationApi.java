@@ -40,7 +40,7 @@ record AmendmentActivationApi(LocalMember self, StoreExecutor store, EpochStartR
         store.read(session -> IntStream.range(0, self.document().lanes())
                         .mapToObj(new EpochTable(session)::version)
                         .toList())
-                .compose(versions -> ReadApi.json(lanes(versions)).send(context))
+                .compose(versions -> JsonResponseBuilder.ok(lanes(versions)).send(context))
                 .onFailure(context::fail);
     }
 

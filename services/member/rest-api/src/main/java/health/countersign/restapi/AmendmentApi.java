@@ -91,7 +91,7 @@ record AmendmentApi(
                 .compose(status -> isEntered(status.amendment(), self.epoch())
                         ? Future.succeededFuture(status)
                         : amendments.publish(status.amendment()).map(status))
-                .compose(status -> ReadApi.json(toJson(status)).send(context))
+                .compose(status -> JsonResponseBuilder.ok(toJson(status)).send(context))
                 .onFailure(context::fail);
     }
 
@@ -168,7 +168,7 @@ record AmendmentApi(
         JsonBodyParser.tree(context)
                 .compose(tree -> store.read(session -> impacts(session, Amendment.of(tree))))
                 .compose(impacts -> audit(caller, impacts, purpose).map(impacts))
-                .compose(impacts -> ReadApi.json(tree(impacts)).send(context))
+                .compose(impacts -> JsonResponseBuilder.ok(tree(impacts)).send(context))
                 .onFailure(context::fail);
     }
 
@@ -211,7 +211,7 @@ record AmendmentApi(
                 .compose(usable -> store.read(session -> status(session).put("amendable", usable)))
                 .compose(body -> security ? addSecurityChecks(context, body) : Future.succeededFuture(body))
                 .compose(body -> outages ? addOutages(body) : Future.succeededFuture(body))
-                .compose(body -> ReadApi.json(body).send(context))
+                .compose(body -> JsonResponseBuilder.ok(body).send(context))
                 .onFailure(context::fail);
     }
 

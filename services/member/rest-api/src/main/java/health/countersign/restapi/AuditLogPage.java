@@ -62,7 +62,7 @@ record AuditLogPage(Caller caller, long after, int limit, Optional<Boolean> writ
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         ArrayNode reads = body.putArray("reads");
         page.forEach(loggedAccess -> reads.add(format.apply(loggedAccess)));
-        ApiResponse response = ReadApi.json(body);
+        ApiResponse response = JsonResponseBuilder.ok(body);
         return page.size() < limit
                 ? response
                 : response.with(

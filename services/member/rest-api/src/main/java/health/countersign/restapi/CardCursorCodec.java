@@ -9,7 +9,7 @@ import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 
 /** Encrypts and authenticates the position in a list of cards, so that a paging cursor does not reveal a card's id. */
-final class CardCursorCodec {
+public final class CardCursorCodec {
     private final AesGcm key;
     private final String list;
 
@@ -24,19 +24,19 @@ final class CardCursorCodec {
     }
 
     /** Returns a codec with the key that all replicas of this service share. */
-    static Future<CardCursorCodec> open(StoreExecutor store, String list) {
+    public static Future<CardCursorCodec> open(StoreExecutor store, String list) {
         return store.read(session -> new CursorKeyTable(session).find())
                 .compose(stored -> stored.map(Future::succeededFuture)
                         .orElseGet(() -> store.write(session -> new CursorKeyTable(session).findOrCreate())))
                 .map(key -> new CardCursorCodec(key, list));
     }
 
-    String encode(CardId card) {
+    public String encode(CardId card) {
         return encrypt(card.value());
     }
 
     /** Returns the cursor for a position that consists of more than a card. */
-    String encrypt(String position) {
+    public String encrypt(String position) {
         return Base64Url.encode(key.encrypt(position.getBytes(StandardCharsets.UTF_8), list));
     }
 
@@ -45,12 +45,12 @@ final class CardCursorCodec {
      *
      * @throws IllegalArgumentException if this service did not issue the cursor for this list
      */
-    CardId decode(String cursor) {
+    public CardId decode(String cursor) {
         return new CardId(decrypt(cursor));
     }
 
     /** Reverses {@link #encrypt}, or throws {@link IllegalArgumentException}. */
-    String decrypt(String cursor) {
+    public String decrypt(String cursor) {
         return key.decrypt(Base64Url.decode(cursor), list)
                 .map(plain -> new String(plain, StandardCharsets.UTF_8))
                 .orElseThrow(() -> new IllegalArgumentException("the cursor was not issued for this list"));

@@ -35,7 +35,7 @@ record CardEmergenciesApi(LocalMember self, StoreExecutor store, AccessAuditor a
         store.read(session -> render(visible(session, access, card)))
                 .compose(body -> auditor.record(access.caller(), card, "card emergencies", purpose)
                         .map(body))
-                .compose(body -> ReadApi.json(body).send(context))
+                .compose(body -> JsonResponseBuilder.ok(body).send(context))
                 .onFailure(context::fail);
     }
 

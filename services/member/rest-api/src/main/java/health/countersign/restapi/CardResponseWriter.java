@@ -26,7 +26,7 @@ record CardResponseWriter(StoreExecutor store, AttachmentFileService files) {
      */
     private record Serialized(ApiResponse response, List<AttachmentField> references) {
         static Serialized of(ObjectNode body) {
-            ApiResponse response = ReadApi.json(body);
+            ApiResponse response = JsonResponseBuilder.ok(body);
             List<AttachmentField> all =
                     AttachmentReference.findAll(response.body().getBytes());
             return new Serialized(
@@ -53,7 +53,7 @@ record CardResponseWriter(StoreExecutor store, AttachmentFileService files) {
      * attachments therefore appear as file references, not as inline data.
      */
     Function<ObjectNode, Future<Void>> asSigned(RoutingContext context) {
-        return body -> store.compute(() -> ReadApi.json(body)).compose(response -> response.send(context));
+        return body -> store.compute(() -> JsonResponseBuilder.ok(body)).compose(response -> response.send(context));
     }
 
     private Future<Void> sendInline(RoutingContext context, ObjectNode body) {

@@ -105,7 +105,7 @@ record EmergencyReviewApi(LocalMember self, StoreExecutor store, AccessAuditor a
                 .compose(page -> auditor.record(caller, page.cards(), "emergency-report", purpose)
                         .map(page))
                 .compose(page -> {
-                    ApiResponse response = ReadApi.json(page.body());
+                    ApiResponse response = JsonResponseBuilder.ok(page.body());
                     return page.last()
                             .map(last -> response.with("link", "<%s&after=%d>; rel=\"next\"".formatted(path, last)))
                             .orElse(response)
@@ -128,7 +128,7 @@ record EmergencyReviewApi(LocalMember self, StoreExecutor store, AccessAuditor a
                                         Optional.of(NOTE_PREFIX + note))
                                 .map(request)))
                 .compose(request -> store.read(session -> render(new EmergencyRequestLog(session, self.id()), request)))
-                .compose(body -> ReadApi.json(body).send(context))
+                .compose(body -> JsonResponseBuilder.ok(body).send(context))
                 .onFailure(context::fail);
     }
 

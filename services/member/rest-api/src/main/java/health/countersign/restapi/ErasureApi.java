@@ -115,7 +115,7 @@ record ErasureApi(
                             .distinct()
                             .toList();
                     return auditor.record(caller, cards, "erasures", purpose)
-                            .compose(v -> ReadApi.json(body).send(context));
+                            .compose(v -> JsonResponseBuilder.ok(body).send(context));
                 })
                 .onFailure(context::fail);
     }

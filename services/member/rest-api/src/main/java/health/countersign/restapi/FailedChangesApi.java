@@ -35,7 +35,7 @@ record FailedChangesApi(LocalMember self, StoreExecutor store, ProposalStatusRen
         store.read(session -> new FailedChangeFinder(self, reports, new CardReadPolicy(caller).entries(session))
                         .page(before, limit))
                 .compose(page -> auditor.record(caller, page.cards(), "failed changes", purpose)
-                        .compose(v -> ReadApi.json(render(page)).send(context)))
+                        .compose(v -> JsonResponseBuilder.ok(render(page)).send(context)))
                 .onFailure(context::fail);
     }
 

@@ -44,7 +44,7 @@ record LedgerCopyApi(LocalMember self, StoreExecutor store) {
                 .map(Long::valueOf)
                 .orElse(0L);
         store.read(session -> page(new SignedTransactionTable(session), lane, from))
-                .compose(body -> ReadApi.json(body).send(context))
+                .compose(body -> JsonResponseBuilder.ok(body).send(context))
                 .onFailure(context::fail);
     }
 

@@ -8,41 +8,38 @@ import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.RemoteAuditLogClient;
-import health.countersign.member.check.CheckDependencies;
-import health.countersign.member.citation.CitedContentCache;
 import health.countersign.member.emergency.PatientQueryClient;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.report.CardJsonRenderer;
+import health.countersign.member.report.EntryFieldSource;
 import health.countersign.member.report.ProposalStatusRenderer;
 import health.countersign.member.report.SubmittedChangeFinder;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
-import health.countersign.platform.http.ConcurrencyLimiter;
 import health.countersign.platform.http.GatewayClient;
 import health.countersign.platform.http.OpenApiLoader;
 import health.countersign.platform.http.SwaggerUiHandler;
 import io.vertx.ext.web.Router;
 import java.time.InstantSource;
 
-/** Mounts the REST endpoints of an organization's service. */
+/** Mounts the REST endpoints of an organization's service, except those of capabilities. */
 public record MemberApiRouter(
         SharedApiDependencies context,
         RemoteClients remote,
         Ledger ledger,
         EpochStartRequester amendments,
         InstallationReporters installation,
-        GatewayClient gateway)
+        GatewayClient gateway,
+        EntryFieldSource entryFields)
         implements Capability {
     private static final SwaggerUiHandler PAGE = new SwaggerUiHandler(document());
-    /** The number of store threads that citations and visit searches may occupy. Clinical work gets the others. */
-    private static final int MAX_BILLING_QUERIES = 2;
 
     /** The clients for the services of other organizations. */
     public record RemoteClients(
             RemoteAuditLogClient reads, RemoteEmergencyAccessClient emergencies, PatientQueryClient patientQueries) {}
 
-    /** Returns the OpenAPI document of all REST endpoints. */
+    /** Returns the OpenAPI document of all REST endpoints, including those of capabilities. */
     public static ObjectNode document() {
         return OpenApiLoader.load(
                 MemberApiRouter.class,
@@ -81,13 +78,12 @@ public record MemberApiRouter(
         new SubmitApi(self, store, pipeline, new IdempotencyKeyHandler(store, clock), auditor, context.files())
                 .mount(router);
         new WithdrawalApi(self, store, pipeline.submitter(), waiters, clock, auditor).mount(router);
-        CardJsonRenderer cards = new CardJsonRenderer(self, reports);
+        CardJsonRenderer cards = new CardJsonRenderer(self, reports, entryFields);
         CardResponseWriter responses = new CardResponseWriter(store, context.files());
         new ReadApi(self, store, waiters, clock, reports, cards, responses, auditor).mount(router);
         new ProgressApi(self, store, waiters, clock, reports).mount(router);
         new ChangeStatusLookupApi(self, store, new SubmittedChangeFinder(self, reports), auditor).mount(router);
         new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
-        mountBillingQueries(router);
         new MessageReadApi(self, store, clock, auditor).mount(router);
         new MessageErasureApi(self, store, clock).mount(router);
         new MessageSearchKeyApi(self, store, auditor).mount(router);
@@ -108,22 +104,6 @@ public record MemberApiRouter(
         new MissingDataApi(self, store, auditor).mount(router);
         new GatewayMessagesApi(self, gateway).mount(router);
         new PeerAttachmentDownloadApi(self, store, context.files()).mount(router);
-    }
-
-    private void mountBillingQueries(Router router) {
-        LocalMember self = context.self();
-        StoreExecutor store = context.store();
-        AccessAuditor auditor = context.auditor();
-        new AuthorizationReportApi(self, store, auditor).mount(router);
-        new BillingReportApi(self, store, auditor).mount(router);
-        new CardAccountsApi(self, store, auditor).mount(router);
-        ConcurrencyLimiter limiter = new ConcurrencyLimiter(MAX_BILLING_QUERIES);
-        new CitationApi(self, store, context.waiters(), context.clock(), auditor, new CitedContentCache(), limiter)
-                .mount(router);
-        CheckDependencies checks =
-                new CheckDependencies(self, store, context.pipeline().submitter(), context.files(), context.clock());
-        new CheckApi(checks, context.waiters(), auditor).mount(router);
-        new BilledVisitLookupApi(self, store, context.pipeline().citations(), auditor, limiter).mount(router);
     }
 
     private ProofApi proofApi() {

@@ -35,7 +35,7 @@ record MissingDataApi(LocalMember self, StoreExecutor store, AccessAuditor audit
                 .map(CardId::new);
         int limit = RequestParameterParser.limit(context);
         store.read(session -> new MissingDataRepository(session, caller.requestTime()).cards(after, limit))
-                .compose(cards -> ReadApi.json(render(cards, limit)).send(context))
+                .compose(cards -> JsonResponseBuilder.ok(render(cards, limit)).send(context))
                 .onFailure(context::fail);
     }
 

@@ -36,7 +36,7 @@ record OwnCopyErasureApi(LocalMember self, StoreExecutor store, InstantSource cl
         JsonBodyParser.fields(context)
                 .map(OwnCopyErasureApi::acceptLoss)
                 .compose(acceptLoss -> erase(caller, card, acceptLoss, purpose))
-                .compose(result -> ReadApi.json(render(card, result)).send(context))
+                .compose(result -> JsonResponseBuilder.ok(render(card, result)).send(context))
                 .onFailure(context::fail);
     }
 

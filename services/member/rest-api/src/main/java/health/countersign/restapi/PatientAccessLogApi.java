@@ -53,7 +53,7 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
                 })
                 .compose(body -> auditor.record(reader.caller(), card, "holders", purpose)
                         .map(body))
-                .compose(body -> ReadApi.json(body).send(context))
+                .compose(body -> JsonResponseBuilder.ok(body).send(context))
                 .onFailure(context::fail);
     }
 
@@ -150,7 +150,7 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
         RedactedAccessLogPage.Page next =
                 new RedactedAccessLogPage.Page(Optional.of(reads.earlier()), page.limit(), page.withWrites());
         // Without this field, a service of release 0.5.0 hides reads that have the purpose of a log request.
-        ApiResponse response = ReadApi.json(reads.json(service, self.document()).put("marksLogRequests", true));
+        ApiResponse response = JsonResponseBuilder.ok(reads.json(service, self.document()).put("marksLogRequests", true));
         return reads.earlier() == 0
                 ? response
                 : response.with(

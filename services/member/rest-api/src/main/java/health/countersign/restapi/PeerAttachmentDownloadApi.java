@@ -40,7 +40,7 @@ record PeerAttachmentDownloadApi(LocalMember self, StoreExecutor store, Attachme
                     found.orElseThrow(Problems::notFound).stream()
                             .map(Digest::hex)
                             .forEach(body.putArray("files")::add);
-                    return ReadApi.json(body).send(context);
+                    return JsonResponseBuilder.ok(body).send(context);
                 })
                 .onFailure(context::fail);
     }

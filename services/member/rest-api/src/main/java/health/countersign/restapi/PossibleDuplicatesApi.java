@@ -75,7 +75,7 @@ record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter su
                                     .orElseGet(() -> new PatientMatchReviewQueue(session).page(from, limit, visible)));
                 })
                 .compose(listing -> auditor.record(caller, listing.cards(), "possible duplicates", purpose)
-                        .compose(v -> ReadApi.json(listing.body()).send(context)))
+                        .compose(v -> JsonResponseBuilder.ok(listing.body()).send(context)))
                 .onFailure(context::fail);
     }
 

@@ -54,7 +54,7 @@ record ProgressApi(
                                     .equals(since);
                         }),
                         changed -> changed.succeeded() && !changed.result())
-                .onSuccess(changed -> ReadApi.json(
+                .onSuccess(changed -> JsonResponseBuilder.ok(
                                 JsonNodeFactory.instance.objectNode().put("changed", changed))
                         .send(context))
                 .onFailure(context::fail);
@@ -71,7 +71,7 @@ record ProgressApi(
                         report -> report.succeeded() && report.result().isEmpty())
                 .map(report -> report.filter(found -> found.header().author().equals(self.id()))
                         .orElseThrow(Problems::notFound))
-                .onSuccess(report -> ReadApi.json(signers(report)).send(context))
+                .onSuccess(report -> JsonResponseBuilder.ok(signers(report)).send(context))
                 .onFailure(context::fail);
     }
 

@@ -47,7 +47,6 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
         router.get("/v1/cards/:card/proof").handler(this::card);
         router.get("/v1/cards/:card/changes/:change/proof").handler(this::change);
         router.get("/v1/cards/:card/lane").handler(this::lane);
-        new CitedCareApi(self, store, auditor).mount(router);
     }
 
     /**
@@ -142,7 +141,7 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
             String last = found.get(found.size() - 1).id();
             body.put("next", "/v1/cards/%s/lane?after=%s".formatted(card.value(), last));
         }
-        return ReadApi.json(body);
+        return JsonResponseBuilder.ok(body);
     }
 
     private static ApiResponse response(CardId card, Page page, List<Transaction> found) {
@@ -159,7 +158,7 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
             ChangeId last = changes.get(changes.size() - 1).place().change();
             body.put("next", "/v1/cards/%s/proof?after=%s".formatted(card.value(), last.hex()));
         }
-        return ReadApi.json(body);
+        return JsonResponseBuilder.ok(body);
     }
 
     private static ApiResponse response(CardId card, DisclosedChange disclosed, Transaction transaction) {
@@ -173,6 +172,6 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
         body.putArray("changes").add(disclosed.tree());
         body.putArray("transactions")
                 .addRawValue(new RawValue(CanonicalJson.text(Map.of("id", transaction.id(), "metadata", metadata))));
-        return ReadApi.json(body);
+        return JsonResponseBuilder.ok(body);
     }
 }

@@ -27,11 +27,9 @@ import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
-import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.ledger.MissingContentTable;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.InstantSource;
@@ -74,7 +72,7 @@ record ReadApi(
         BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         new TreeMap<>(proposals.catalog().all()).forEach(body::put);
-        json(body).send(context);
+        JsonResponseBuilder.ok(body).send(context);
     }
 
     private void page(RoutingContext context) {
@@ -136,7 +134,7 @@ record ReadApi(
         if (!flags.isEmpty()) {
             body.set("flags", flags);
         }
-        ApiResponse response = json(body);
+        ApiResponse response = JsonResponseBuilder.ok(body);
         return page.size() < limit
                 ? response
                 : response.with(
@@ -241,7 +239,7 @@ record ReadApi(
                 .compose(report -> wait > 0 && !report.isFinal() ? withOutages(report) : Future.succeededFuture(report))
                 .compose(report -> auditor.record(caller, report.header().card(), "proposal " + change.hex(), purpose)
                         .map(report))
-                .compose(report -> json(report.body()).send(context))
+                .compose(report -> JsonResponseBuilder.ok(report.body()).send(context))
                 .onFailure(context::fail);
     }
 
@@ -275,9 +273,5 @@ record ReadApi(
             }
             return report;
         });
-    }
-
-    static ApiResponse json(ObjectNode body) {
-        return ApiResponse.json(200, Buffer.buffer(FhirJsonCodec.bytes(body)));
     }
 }

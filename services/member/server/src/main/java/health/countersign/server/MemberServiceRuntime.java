@@ -1,5 +1,6 @@
 package health.countersign.server;
 
+import health.countersign.claims.ClaimsCapability;
 import health.countersign.clinical.ClinicalCapability;
 import health.countersign.fhirapi.FhirApi;
 import health.countersign.fhirapi.FhirContext;
@@ -14,6 +15,7 @@ import health.countersign.member.citation.ClaimCitationCollector;
 import health.countersign.member.emergency.PatientQueryClient;
 import health.countersign.member.emergency.RemoteEmergencyAccessClient;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.report.EntryFieldSource;
 import health.countersign.page.RecordPage;
 import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.platform.SequentialFutures;
@@ -95,22 +97,23 @@ final class MemberServiceRuntime {
         FhirContext fhir = FhirContext.of(member, dependencies.fhir());
         ClinicalCapability clinical =
                 new ClinicalCapability(fhir, signIn.cdsClients(), new ReadModelReadyGate(protocol.readiness()));
+        ClaimsCapability claims = new ClaimsCapability(fhir);
         return List.of(
-                restApi(dependencies, gateway, peers),
-                new ClaimsCapability(member),
+                restApi(dependencies, gateway, peers, claims.entryFields()),
+                claims,
                 clinical,
                 new RecordPage(member.self().id(), signIn.smart()),
                 new FhirApi(fhir, gateway, signIn.smart(), clinical.writeWarnings(), clinical.searchOperations()));
     }
 
     private MemberApiRouter restApi(
-            Dependencies dependencies, GatewayClient gateway, Optional<PeerServiceCallDependencies> peers) {
+            Dependencies dependencies, GatewayClient gateway, Optional<PeerServiceCallDependencies> peers, EntryFieldSource entryFields) {
         MemberApiRouter.RemoteClients remote = new MemberApiRouter.RemoteClients(
                 new RemoteAuditLogClient(vertx, peers, ApiScopes.READS),
                 new RemoteEmergencyAccessClient(vertx, peers, ApiScopes.EMERGENCY),
                 new PatientQueryClient(vertx, peers, ApiScopes.EMERGENCY));
         return new MemberApiRouter(
-                member, remote, dependencies.ledger(), protocol.amendments(), dependencies.installation(), gateway);
+                member, remote, dependencies.ledger(), protocol.amendments(), dependencies.installation(), gateway, entryFields);
     }
 
     /** Starts the capabilities and then the protocol. The future succeeds when the read model can be queried. */

@@ -2,8 +2,10 @@ package health.countersign.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.claims.ClaimsCapability;
 import health.countersign.clinical.term.TermsApi;
 import health.countersign.clinical.warning.WarningsApi;
+import health.countersign.fhirapi.FhirContext;
 import health.countersign.member.api.SharedApiDependencies;
 import health.countersign.member.api.SubmissionComponents;
 import health.countersign.member.identity.LocalMember;
@@ -23,10 +25,14 @@ class ApiDocumentTest {
         MemberApiRouter api = api(null);
         api.mountOpen(router);
         api.mount(router);
+        new ClaimsCapability(new FhirContext(api.context(), null, null)).mount(router);
         new WarningsApi(null, null, null, null).mount(router);
         new TermsApi(null, null, null).mount(router);
 
-        assertThat(ApiRouteLister.documented(MemberApiRouter.document())).isEqualTo(ApiRouteLister.mounted(router));
+        // The CapabilityStatement describes the FHIR routes.
+        assertThat(ApiRouteLister.mounted(router))
+                .filteredOn(route -> !route.contains(" /fhir/"))
+                .containsExactlyInAnyOrderElementsOf(ApiRouteLister.documented(MemberApiRouter.document()));
     }
 
     /** Returns an API with just enough dependencies to mount its routes. */
@@ -34,6 +40,6 @@ class ApiDocumentTest {
         SubmissionComponents pipeline = new SubmissionComponents(null, null);
         SharedApiDependencies context = new SharedApiDependencies(self, null, pipeline, null, null, null, null, null);
         return new MemberApiRouter(
-                context, new MemberApiRouter.RemoteClients(null, null, null), null, null, null, null);
+                context, new MemberApiRouter.RemoteClients(null, null, null), null, null, null, null, null);
     }
 }

@@ -1,5 +1,6 @@
 package health.countersign.server;
 
+import health.countersign.claims.ClaimsCapability;
 import health.countersign.clinical.ClinicalCapability;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
@@ -41,6 +42,7 @@ class ReleasedRoutesTest {
         FhirContext context = FhirContext.of(api.context(), Settings.of(FhirSettings.class, Map.of()));
         ClinicalCapability clinical = new ClinicalCapability(context, null, RoutingContext::next);
         clinical.mount(router);
+        new ClaimsCapability(context).mount(router);
         FhirApi fhir = new FhirApi(
                 context,
                 new GatewayClient(vertx, GatewayLocation.NONE),

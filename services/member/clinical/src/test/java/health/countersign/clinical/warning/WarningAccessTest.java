@@ -15,6 +15,7 @@ import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.erasure.ErasureFixture;
 import health.countersign.member.report.CardJsonRenderer;
+import health.countersign.member.report.EntryFieldSource;
 import health.countersign.member.report.FindingCatalog;
 import health.countersign.member.report.ProposalStatusRenderer;
 import health.countersign.member.restriction.RestrictionFixtures;
@@ -206,7 +207,7 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
     private ObjectNode renderCard(String member) {
         InMemoryConsortium.MemberNode node = consortium.member(member);
         CardJsonRenderer renderer = new CardJsonRenderer(
-                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
+                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())), EntryFieldSource.NONE);
         return node.read(session -> renderer.card(staffAccess(node, session), card))
                 .orElseThrow();
     }

@@ -1,13 +1,9 @@
 package health.countersign.member.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import health.countersign.accounts.account.ClaimSummary;
-import health.countersign.accounts.account.Debtor;
-import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -22,9 +18,6 @@ import health.countersign.member.access.FilteredPager;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.RestrictedEntryAccess;
-import health.countersign.member.claim.AuthorizationFlags;
-import health.countersign.member.claim.PatientAuthorizations;
-import health.countersign.member.claim.PatientClaims;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.link.IdentityWarningFinder;
 import health.countersign.rules.resource.ConsentRefusal;
@@ -34,7 +27,6 @@ import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.RestrictingConsent;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.entry.LinkedCardFinder;
@@ -48,24 +40,21 @@ import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Renders a card and its history as JSON, limited to the data that the caller may see. The history names the
  * author and the signers of every version.
  */
-public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposals) {
+public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposals, EntryFieldSource entryFields) {
     /**
      * The maximum number of cards that one person is assumed to have. A patient search that matches this many cards has
      * probably matched several people. Its result is then not extended with linked cards. Such a search can occur if
@@ -74,7 +63,6 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
     private static final int MAX_CARDS_PER_PERSON = 100;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final String CLAIM = "Claim";
 
     /**
      * Returns a card as JSON, with the entries that the caller is allowed to read. Each committed entry is
@@ -110,7 +98,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
         List<EntryVersion> entries = allowedEntries(access, card);
         Map<ChangeId, ObjectNode> changeFields = new HashMap<>();
         Map<ChangeId, String> levels = restrictionLevels(session, card);
-        Map<String, ObjectNode> claims = claimFields(access, card, entries);
+        Map<String, ObjectNode> additions = entryFields.fields(access, card, entries);
         EntryAuthorFinder authors = new EntryAuthorFinder(access, card);
         for (EntryVersion entry : entries) {
             ObjectNode node = ((ArrayNode) sections.path(entry.section().wire()).path("entries")).addObject();
@@ -130,9 +118,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                 node.set("remarks", remarks.of(entry.change(), header, receipt.approvals(), entry.position()));
                 addFirstAuthor(node, entry, receipt.author(), authors);
             }
-            if (entry.type().equals(CLAIM) && claims.containsKey(entry.id())) {
-                node.setAll(claims.get(entry.id()));
-            }
+            node.setAll(additions.getOrDefault(entry.type() + "/" + entry.id(), JSON.objectNode()));
             if (entry.type().equals(PermittingConsent.TYPE)) {
                 addEffect(node, effectOf(entry, access, card));
                 DerivedConsent.sourceOf(FhirJsonCodec.read(entry.body()))
@@ -247,58 +233,6 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
         return !access.isScopeLimited(card)
                 || table.types().stream()
                         .anyMatch(type -> table.sectionOf(type) == section && access.allows(type, card));
-    }
-
-    /** Returns the fields that describe the life cycle of each claim, by the claim's id. */
-    private Map<String, ObjectNode> claimFields(ResourceAccessPolicy access, CardId card, List<EntryVersion> entries) {
-        Map<String, ObjectNode> fields = new HashMap<>();
-        if (entries.stream().noneMatch(entry -> entry.type().equals(CLAIM))) {
-            return fields;
-        }
-        PatientClaims claims = PatientClaims.of(self.epoch(), access, card);
-        // Hidden or missing entries could make a state wrong.
-        boolean showsStates = claims.isComplete()
-                && self.reads(Section.INSURANCE)
-                && ClaimIndex.TYPES.stream().allMatch(type -> access.allows(type, card));
-        AuthorizationFlags flags = new PatientAuthorizations(self, access.session(), claims).checkBills();
-        for (JsonNode claim : claims.on(card)) {
-            CurrentResourceVersion entry = claims.entry(claim);
-            ObjectNode own = claims.book()
-                    .summary(claim)
-                    .filter(summary -> showsStates)
-                    .map(CardJsonRenderer::accountFields)
-                    .orElseGet(JSON::objectNode);
-            Optional.ofNullable(claims.replacements().get(entry.name()))
-                    .map(claims.entries()::get)
-                    .ifPresent(later -> own.put(
-                            "replacedBy",
-                            later.card().equals(card) ? CLAIM + "/" + later.id() : later.globalReference()));
-            if (showsStates && !flags.onBill(entry.name()).isEmpty()) {
-                own.set("claimFindings", AuthorizationFlags.codes(flags.onBill(entry.name())));
-            }
-            fields.put(entry.id(), own);
-        }
-        return fields;
-    }
-
-    private static ObjectNode accountFields(ClaimSummary account) {
-        ObjectNode fields = JSON.objectNode().put("claimState", account.state().wire());
-        putMoney(fields.putObject("claimPaid"), account.paid(), account.currency());
-        ObjectNode balances = fields.putObject("claimBalances");
-        Stream.of(Debtor.Kind.values())
-                .filter(kind -> account.balance(kind).signum() != 0)
-                .forEach(kind -> putMoney(
-                        balances.putObject(kind.name().toLowerCase(Locale.ROOT)),
-                        account.balance(kind),
-                        account.currency()));
-        return fields;
-    }
-
-    private static void putMoney(ObjectNode money, BigDecimal value, String currency) {
-        money.put("value", value);
-        if (!currency.isEmpty()) {
-            money.put("currency", currency);
-        }
     }
 
     /** Returns all changes of a card in ledger order, together with its pending and failed proposals. */

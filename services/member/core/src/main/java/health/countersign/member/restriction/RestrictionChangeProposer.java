@@ -60,7 +60,7 @@ public record RestrictionChangeProposer(
                         Future.join(signed.stream().map(submitter::send).toList()));
     }
 
-    List<OutboxRecord> signDueChanges(SqlSession session) {
+    public List<OutboxRecord> signDueChanges(SqlSession session) {
         Instant now = clock.instant();
         return new RestrictionCheckQueue(session)
                 .due(now, BATCH_SIZE).stream()

@@ -36,6 +36,7 @@ import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.report.CardJsonRenderer;
+import health.countersign.member.report.EntryFieldSource;
 import health.countersign.member.report.FindingCatalog;
 import health.countersign.member.report.ProposalStatusRenderer;
 import health.countersign.member.submit.CardHandoverRequestParser;
@@ -415,7 +416,7 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
     private List<String> flags(String organization) {
         MemberNode node = consortium.member(organization);
         CardJsonRenderer report = new CardJsonRenderer(
-                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())));
+                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())), EntryFieldSource.NONE);
         return node.write(session -> report.card(node.staffAccess(session), card)
                 .orElseThrow()
                 .path("flags")

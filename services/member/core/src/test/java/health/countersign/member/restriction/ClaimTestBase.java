@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Base class for tests of claims in a consortium with two insurers. */
-abstract class ClaimTestBase extends RestrictionTestBase {
-    static final String OFFICE = "billing-office";
-    static final String SECOND = "second-insurer";
+public abstract class ClaimTestBase extends RestrictionTestBase {
+    public static final String OFFICE = "billing-office";
+    protected static final String SECOND = "second-insurer";
 
     @BeforeEach
     final void addSecondInsurer() throws Exception {
@@ -29,7 +29,7 @@ abstract class ClaimTestBase extends RestrictionTestBase {
     }
 
     /** Creates another card of the patient, links it to the current card, and makes it the current card. */
-    void openLinked(String... parties) {
+    protected void openLinked(String... parties) {
         CardId first = card;
         open(parties);
         member(B)
@@ -39,7 +39,7 @@ abstract class ClaimTestBase extends RestrictionTestBase {
     }
 
     /** Writes the office's claims while the consortium has only one insurer, so that both insurers can decrypt them. */
-    void writeForBothInsurers(Submission claims) {
+    protected void writeForBothInsurers(Submission claims) {
         setRoleOfSecondInsurer(Role.BILLING);
         write(OFFICE, claims);
         setRoleOfSecondInsurer(Role.INSURANCE);
@@ -52,25 +52,25 @@ abstract class ClaimTestBase extends RestrictionTestBase {
     }
 
     @Override
-    void exchangeKeys() {
+    protected void exchangeKeys() {
         KeyExchangeFixture.exchange(Stream.of(A, B, CLINIC, OFFICE, INSURER, SECOND)
                 .map(this::member)
                 .toList());
     }
 
     /** Returns the members that can decrypt a change with any of their keys. */
-    List<String> readers(ProposalSubmitted change) {
+    protected List<String> readers(ProposalSubmitted change) {
         return Stream.of(A, B, CLINIC, OFFICE, INSURER, SECOND)
                 .filter(member -> canDecrypt(member, change))
                 .toList();
     }
 
-    static Content.Entry claim(String id, String payer) {
+    protected static Content.Entry claim(String id, String payer) {
         return entry("Claim", id, insurer(payer));
     }
 
     /** Returns the field of a Claim that names a member as its payer. */
-    static String insurer(String member) {
+    protected static String insurer(String member) {
         return "'insurer':{'identifier':{'system':'%s','value':'%s'}}"
                 .formatted(MemberReferenceResolver.SYSTEM, member);
     }
@@ -80,7 +80,7 @@ abstract class ClaimTestBase extends RestrictionTestBase {
     }
 
     /** Returns an entry of the Patient {@code p1}. The fields use single quotes in place of double quotes. */
-    static Content.Entry entry(String type, String id, String... fields) {
+    public static Content.Entry entry(String type, String id, String... fields) {
         String subject = type.equals("Coverage") ? "beneficiary" : "patient";
         return InMemoryConsortium.entry(
                 type,

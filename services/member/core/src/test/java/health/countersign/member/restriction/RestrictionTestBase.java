@@ -39,43 +39,43 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /** The steps that the tests of restrictions and of restricted entries share. */
-abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
+public abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
 
-    static final String A = "hospital-a";
-    static final String B = "hospital-b";
-    static final String CLINIC = "clinic";
-    static final String INSURER = "insurer";
+    public static final String A = "hospital-a";
+    public static final String B = "hospital-b";
+    protected static final String CLINIC = "clinic";
+    public static final String INSURER = "insurer";
 
-    CardId card;
+    protected CardId card;
 
     /** Creates the card. */
-    void open(String... parties) {
+    protected void open(String... parties) {
         card = CardId.random();
         write(A, InMemoryConsortium.opening(card, parties(parties), InMemoryConsortium.patient()));
     }
 
-    static Parties parties(String... members) {
+    public static Parties parties(String... members) {
         return Parties.of(Stream.of(members).map(OrganizationId::new).toList());
     }
 
-    MemberNode member(String organization) {
+    public MemberNode member(String organization) {
         return consortium.member(organization);
     }
 
     /** Returns a submission that writes an entry on top of the version that the author has. */
-    Submission update(String author, Content.Entry entry) {
+    public Submission update(String author, Content.Entry entry) {
         Optional<ChangeId> base = member(author)
                 .read(session -> new EntryTable(session).current(card, Optional.of(entry.type()), entry.id()))
                 .map(EntryTable.EntryVersion::change);
         return InMemoryConsortium.change(card, Map.of(entry.name(), base), entry);
     }
 
-    ProposalSubmitted write(String author, Content.Entry entry) {
+    protected ProposalSubmitted write(String author, Content.Entry entry) {
         return write(author, update(author, entry));
     }
 
     /** Commits a change after checking that it is intact, that someone approves it, and that nobody refuses it. */
-    ProposalSubmitted write(String author, Submission submission) {
+    protected ProposalSubmitted write(String author, Submission submission) {
         ProposalSubmitted change = member(author).sign(submission);
         assertThat(ProposalIntegrityProbe.violation(member(author).self(), change))
                 .isEmpty();
@@ -90,7 +90,7 @@ abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
         return change;
     }
 
-    Submission handover(String author, boolean history, String... parties) {
+    protected Submission handover(String author, boolean history, String... parties) {
         return CardHandoverRequestParser.submission(
                 member(author).self(),
                 card,
@@ -98,12 +98,12 @@ abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
                 new Handover(parties(parties).listed().orElseThrow(), history));
     }
 
-    void exchangeKeys() {
+    protected void exchangeKeys() {
         KeyExchangeFixture.exchange(
                 Stream.of(A, B, CLINIC, INSURER).map(this::member).toList());
     }
 
-    void assertRejected(String author, Submission submission, String code) {
+    protected void assertRejected(String author, Submission submission, String code) {
         assertThatExceptionOfType(CompletionException.class)
                 .isThrownBy(() -> member(author).sign(submission))
                 .havingCause()
@@ -113,7 +113,7 @@ abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
     }
 
     /** Returns the codes with which a reviewer refuses a change. */
-    List<String> refusal(String reviewer, ProposalSubmitted change) {
+    protected List<String> refusal(String reviewer, ProposalSubmitted change) {
         return member(reviewer)
                 .receive(change)
                 .orElseThrow()
@@ -124,7 +124,7 @@ abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
     }
 
     /** Returns whether an organization can decrypt a change from Kafka with any of the keys that it has stored. */
-    boolean canDecrypt(String organization, ProposalSubmitted change) {
+    protected boolean canDecrypt(String organization, ProposalSubmitted change) {
         return member(organization).read(session -> {
             List<Optional<Bytes>> restricted = new ArrayList<>(
                     session.list("SELECT secret FROM restricted_keys", row -> Optional.of(Bytes.of(row.getBytes(1)))));
@@ -153,7 +153,7 @@ abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
     }
 
     /** Encrypts and signs the content of a change under another header, as a dishonest author could. */
-    ProposalSubmitted forge(String author, ProposalSubmitted honest, Header draft, Optional<Bytes> restrictedKey) {
+    protected ProposalSubmitted forge(String author, ProposalSubmitted honest, Header draft, Optional<Bytes> restrictedKey) {
         ContentDecryptionResult.Opened opened = member(author)
                 .read(session -> new ChangeContentDecryptor(member(author).self(), session)
                         .read(honest.proposal().header(), Optional.of(honest.ciphertext())))

@@ -1,0 +1,80 @@
+package health.countersign.claims.account;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.claims.authorization.AuthorizationReport;
+import health.countersign.domain.CardId;
+import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.api.CardReadPolicy;
+import health.countersign.member.api.RequestParameterParser;
+import health.countersign.member.audit.AccessAuditor;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.http.Cancellation;
+import health.countersign.platform.http.Problems;
+import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.restapi.JsonResponseBuilder;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** The endpoints that show who owes what for a patient's care, and which care the payers have authorized. */
+public record CardAccountsApi(LocalMember self, StoreExecutor store, AccessAuditor auditor) {
+    private record Result(ObjectNode body, List<CardId> cards) {}
+
+    public void mount(Router router) {
+        router.get("/v1/cards/:card/accounts").handler(context -> list(context, "accounts", this::accounts));
+        router.get("/v1/cards/:card/authorizations")
+                .handler(context -> list(context, "authorizations", this::authorizations));
+    }
+
+    private ArrayNode accounts(ResourceAccessPolicy access, CardId card) {
+        return new BillingReport(self, access, LocalDate.ofInstant(access.now(), ZoneOffset.UTC)).accounts(card);
+    }
+
+    private ArrayNode authorizations(ResourceAccessPolicy access, CardId card) {
+        return new AuthorizationReport(self, access).timelines(card);
+    }
+
+    private void list(RoutingContext context, String name, BiFunction<ResourceAccessPolicy, CardId, ArrayNode> source) {
+        CardReadPolicy reader = CardReadPolicy.ofFilteredRoute(context, self.id());
+        CardId card = RequestParameterParser.card(context);
+        Optional<String> purpose = PurposeOfUseParser.of(context.request());
+        store.read(Cancellation.of(context), session -> read(session, reader, card, name, source))
+                .compose(result -> auditor.record(reader.caller(), result.cards(), name, purpose)
+                        .map(result.body()))
+                .compose(body -> JsonResponseBuilder.ok(body).send(context))
+                .onFailure(context::fail);
+    }
+
+    private Result read(
+            SqlSession session,
+            CardReadPolicy reader,
+            CardId card,
+            String name,
+            BiFunction<ResourceAccessPolicy, CardId, ArrayNode> source) {
+        reader.require(session, card);
+        if (self.visibleParties(session, card).isEmpty()) {
+            throw Problems.notFound();
+        }
+        ResourceAccessPolicy access = reader.entries(session);
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        ArrayNode rows = body.putArray(name);
+        if (!access.lists(card)) {
+            // The entries of linked cards would tell whose card this is.
+            return new Result(body, List.of(card));
+        }
+        rows.addAll(source.apply(access, card));
+        return new Result(
+                body,
+                new LinkedCardFinder(session)
+                        .of(card).stream().filter(access::lists).toList());
+    }
+}

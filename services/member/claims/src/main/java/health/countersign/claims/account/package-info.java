@@ -1,0 +1,2 @@
+/** Reports the state and the balance of each claim, and the accounts of a patient. */
+package health.countersign.claims.account;

@@ -1,0 +1,151 @@
+package health.countersign.claims.patient;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.account.AccountBook;
+import health.countersign.accounts.claim.ClaimIndex;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Section;
+import health.countersign.member.access.AuthoredEntry;
+import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.billing.BillingEntryLoader;
+import health.countersign.member.card.PayerAudience;
+import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.rules.billing.ClaimReplacementFinder;
+import health.countersign.store.ErasureTable;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.PartialCardTable;
+import health.countersign.store.ledger.RestrictedChangeTable;
+import health.countersign.store.proposal.RestrictionTable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/**
+ * The claims, responses and payments on all linked cards of one patient. Ids can repeat between cards, so each resource
+ * has its FHIR id here.
+ *
+ * @param entries the claims that the caller may read, by their FHIR id
+ * @param replacements the FHIR id of each replaced claim, mapped to that of its replacement
+ * @param isComplete whether this organization has all related entries, and the caller may read them
+ * @param resources the claims, responses and payments of the index, in the order of the ledger
+ */
+public record PatientClaims(
+        Map<String, CurrentResourceVersion> entries,
+        ClaimIndex index,
+        AccountBook book,
+        Map<String, String> replacements,
+        boolean isComplete,
+        List<JsonNode> resources,
+        BillingEntryLoader loader) {
+    /** Loads the committed entries that the caller may read, from a card and its linked cards. */
+    public static PatientClaims of(Epoch epoch, ResourceAccessPolicy access, CardId card) {
+        return load(epoch, access, card, (loader, resources) -> resources);
+    }
+
+    /** Loads the entries like {@link #of}, but gives an insurer none that concern only other insurers. */
+    public static PatientClaims forReports(LocalMember self, ResourceAccessPolicy access, CardId card) {
+        return load(
+                self.epoch(),
+                access,
+                card,
+                (loader, resources) -> new OtherInsurerFilter(self, access.session(), loader).apply(resources));
+    }
+
+    private static PatientClaims load(
+            Epoch epoch,
+            ResourceAccessPolicy access,
+            CardId card,
+            BiFunction<BillingEntryLoader, List<JsonNode>, List<JsonNode>> filter) {
+        ResourceRepository resources = new ResourceRepository(access.session());
+        Set<CardId> cards = new LinkedCardFinder(resources).of(card);
+        List<CurrentResourceVersion> stored = BillingEntryLoader.entriesOf(resources, cards).stream()
+                .filter(entry -> !isConcealed(access, entry))
+                .toList();
+        BillingEntryLoader loader = new BillingEntryLoader(
+                epoch, resources, stored, (entry, version) -> access.isVisible(AuthoredEntry.of(entry, version)));
+        Map<String, CurrentResourceVersion> claims = new HashMap<>();
+        List<JsonNode> trees = new ArrayList<>();
+        stored.stream().filter(access::allows).forEach(entry -> {
+            loader.load(entry).ifPresent(trees::add);
+            if (entry.type().equals("Claim")) {
+                claims.put(entry.name(), entry);
+            }
+        });
+        List<JsonNode> ordered = loader.inLedgerOrder(trees);
+        Map<String, String> replacements = ClaimReplacementFinder.findAmong(ordered);
+        List<JsonNode> selected = filter.apply(loader, ordered);
+        ClaimIndex index = new ClaimIndex(selected, replacements.keySet(), loader::earlierVersions);
+        boolean isComplete = trees.size() == stored.size()
+                && cards.stream()
+                        .noneMatch(
+                                each -> lacksEntries(access.session(), each) || lacksSettlements(epoch, access, each));
+        return new PatientClaims(
+                claims,
+                index,
+                new AccountBook(index, loader::isWrittenByPayer),
+                replacements,
+                isComplete,
+                selected,
+                loader);
+    }
+
+    /**
+     * Returns whether a hidden entry must not make the other claims look incomplete. This applies to the claims of
+     * others on a locked card, and to a confidential claim that is hidden from a guardian.
+     */
+    private static boolean isConcealed(ResourceAccessPolicy access, CurrentResourceVersion entry) {
+        return !access.isVisible(entry)
+                && (access.isUnrelatedToServedClaims(entry)
+                        || RestrictedEntryAccess.findHeader(
+                                        access.session(), new ResourceRepository(access.session()).change(entry))
+                                .filter(header -> header.isConfidentialClaim() && access.conceals(header))
+                                .isPresent());
+    }
+
+    /** Returns whether this organization has not received some entries of a card, or billing data has been erased. */
+    private static boolean lacksEntries(SqlSession session, CardId card) {
+        return !new MissingContentTable(session).of(card).isEmpty()
+                || new PartialCardTable(session)
+                        .of(card).stream().anyMatch(cause -> cause != PartialCardTable.Cause.READER_ONLY)
+                || new ErasureTable(session)
+                        .of(card).stream()
+                                .map(ErasureTable.LatestErasure::section)
+                                .anyMatch(section -> section == Section.BILLING || section == Section.INSURANCE);
+    }
+
+    /**
+     * Returns whether the caller sees claims whose settlements are withheld from this organization. This applies to a
+     * patient who reads her paused card at a party that does not keep all of her claims.
+     */
+    private static boolean lacksSettlements(Epoch epoch, ResourceAccessPolicy access, CardId card) {
+        SqlSession session = access.session();
+        return new RestrictionTable(session).hasAny(card)
+                && access.lock(card).isEmpty()
+                && !new PayerAudience(epoch).readsOnlyOwnClaims(access.caller().organization())
+                && new RestrictedChangeTable(session)
+                        .of(card).stream()
+                                .flatMap(change -> RestrictedEntryAccess.findHeader(session, change).stream())
+                                .anyMatch(header -> header.isPayerRestricted() && access.isWithheld(header));
+    }
+
+    /** Returns the claims that are stored on one of the cards, in the order of the ledger. */
+    public List<JsonNode> on(CardId card) {
+        return index.claims().stream()
+                .filter(claim -> entry(claim).card().equals(card))
+                .toList();
+    }
+
+    /** Returns the stored entry of one of these claims. */
+    public CurrentResourceVersion entry(JsonNode claim) {
+        return entries.get(claim.path("id").asText());
+    }
+}

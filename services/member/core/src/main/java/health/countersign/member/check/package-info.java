@@ -1,2 +1,0 @@
-/** Stores payers' checks, assigns their unmatched amounts, and removes erased patients from them. */
-package health.countersign.member.check;
