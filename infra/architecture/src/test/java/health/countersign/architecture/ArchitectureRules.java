@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** The architecture rules for the modules, each with its reason. */
 final class ArchitectureRules {
-    private static final String ROOT_PACKAGE = "health.countersign.";
+    static final String ROOT_PACKAGE = "health.countersign.";
 
     private static final String COMMON = "domain json network fhir accounts chart platform ledger";
     private static final String MEMBER = COMMON + " rules consortium store member";
@@ -371,11 +371,11 @@ final class ArchitectureRules {
         return describe("must not block", type -> !blocking.contains(type.getName()));
     }
 
-    private static String[] in(String... modules) {
+    static String[] in(String... modules) {
         return Arrays.stream(modules).map(ArchitectureRules::in).toArray(String[]::new);
     }
 
-    private static String in(String module) {
+    static String in(String module) {
         return ROOT_PACKAGE + module + "..";
     }
 }

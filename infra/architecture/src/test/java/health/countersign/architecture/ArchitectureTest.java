@@ -19,6 +19,9 @@ class ArchitectureTest {
     static final ArchTests rules = ArchTests.in(ArchitectureRules.class);
 
     @ArchTest
+    static final ArchTests capabilityRules = ArchTests.in(CapabilityRules.class);
+
+    @ArchTest
     static void everyModuleWithClassesIsAnalyzed(JavaClasses imported) throws IOException {
         assertThat(MavenModuleFinder.withClasses())
                 .isNotEmpty()

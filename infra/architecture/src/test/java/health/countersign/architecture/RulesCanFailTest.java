@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RulesCanFailTest {
     private static final JavaClasses BROKEN = new ClassFileImporter()
             .importPackages(
+                    "health.countersign.claims.broken",
                     "health.countersign.domain.broken",
                     "health.countersign.medical.broken",
                     "health.countersign.member.report.broken");
@@ -31,6 +32,10 @@ class RulesCanFailTest {
     static Stream<ArchRule> rules() {
         return Stream.of(
                 ArchitectureRules.MODULE_DEPENDENCIES,
+                CapabilityRules.CORE_KNOWS_NO_CAPABILITY,
+                CapabilityRules.BILLING_IS_GATHERED_IN_THE_CORE,
+                CapabilityRules.CAPABILITIES_ARE_INDEPENDENT,
+                CapabilityRules.ONLY_THE_SERVER_WIRES_CAPABILITIES,
                 ArchitectureRules.PRODUCT_IS_SELF_CONTAINED,
                 ArchitectureRules.DOMAIN_IS_PURE,
                 ArchitectureRules.NO_CYCLES,
