@@ -464,8 +464,8 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
 
     private JsonNode rest(Caller caller, CardDocument document) {
         LocalMember self = member(caller).self();
-        CardJsonRenderer renderer =
-                new CardJsonRenderer(self, new ProposalStatusRenderer(self, new FindingCatalog(Map.of())), EntryFieldSource.NONE);
+        CardJsonRenderer renderer = new CardJsonRenderer(
+                self, new ProposalStatusRenderer(self, new FindingCatalog(Map.of())), EntryFieldSource.NONE);
         return FhirJsonCodec.read(FhirJsonCodec.bytes(member(caller)
                 .read(session -> document.render(renderer, policy(session, caller), card))
                 .orElseThrow()));

@@ -52,7 +52,9 @@ class StoredAdjustmentReferenceTest extends InMemoryConsortiumTestBase {
 
     private String history(Caller caller, CardId card) {
         CardJsonRenderer renderer = new CardJsonRenderer(
-                hospital.self(), new ProposalStatusRenderer(hospital.self(), new FindingCatalog(Map.of())), EntryFieldSource.NONE);
+                hospital.self(),
+                new ProposalStatusRenderer(hospital.self(), new FindingCatalog(Map.of())),
+                EntryFieldSource.NONE);
         return hospital.read(session -> {
             ResourceAccessPolicy access =
                     ResourceAccessPolicy.of(new ResourceRepository(session), caller, SmartScopeOperation.READ);

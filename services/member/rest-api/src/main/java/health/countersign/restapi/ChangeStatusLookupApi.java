@@ -49,7 +49,8 @@ record ChangeStatusLookupApi(
                 .compose(traceResult -> auditor.record(
                                 caller, traceResult.cards(), auditDescription(text, traceResult), purpose)
                         .map(traceResult))
-                .compose(traceResult -> JsonResponseBuilder.ok(traceResult.body()).send(context))
+                .compose(traceResult ->
+                        JsonResponseBuilder.ok(traceResult.body()).send(context))
                 .onFailure(context::fail);
     }
 

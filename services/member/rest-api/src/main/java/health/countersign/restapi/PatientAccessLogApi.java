@@ -150,7 +150,8 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
         RedactedAccessLogPage.Page next =
                 new RedactedAccessLogPage.Page(Optional.of(reads.earlier()), page.limit(), page.withWrites());
         // Without this field, a service of release 0.5.0 hides reads that have the purpose of a log request.
-        ApiResponse response = JsonResponseBuilder.ok(reads.json(service, self.document()).put("marksLogRequests", true));
+        ApiResponse response =
+                JsonResponseBuilder.ok(reads.json(service, self.document()).put("marksLogRequests", true));
         return reads.earlier() == 0
                 ? response
                 : response.with(

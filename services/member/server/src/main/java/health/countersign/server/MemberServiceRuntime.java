@@ -107,13 +107,22 @@ final class MemberServiceRuntime {
     }
 
     private MemberApiRouter restApi(
-            Dependencies dependencies, GatewayClient gateway, Optional<PeerServiceCallDependencies> peers, EntryFieldSource entryFields) {
+            Dependencies dependencies,
+            GatewayClient gateway,
+            Optional<PeerServiceCallDependencies> peers,
+            EntryFieldSource entryFields) {
         MemberApiRouter.RemoteClients remote = new MemberApiRouter.RemoteClients(
                 new RemoteAuditLogClient(vertx, peers, ApiScopes.READS),
                 new RemoteEmergencyAccessClient(vertx, peers, ApiScopes.EMERGENCY),
                 new PatientQueryClient(vertx, peers, ApiScopes.EMERGENCY));
         return new MemberApiRouter(
-                member, remote, dependencies.ledger(), protocol.amendments(), dependencies.installation(), gateway, entryFields);
+                member,
+                remote,
+                dependencies.ledger(),
+                protocol.amendments(),
+                dependencies.installation(),
+                gateway,
+                entryFields);
     }
 
     /** Starts the capabilities and then the protocol. The future succeeds when the read model can be queried. */

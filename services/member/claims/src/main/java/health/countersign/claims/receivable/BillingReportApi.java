@@ -53,7 +53,11 @@ public record BillingReportApi(LocalMember self, StoreExecutor store, AccessAudi
         int dueDays = RequestParameterParser.matching(context, "due", "a number of days below 10000", "\\d{1,4}")
                 .map(Integer::valueOf)
                 .orElse(DEFAULT_DUE_DAYS);
-        ReceivableQuery query = new ReceivableQuery(list, dueDays, ReportRequestParser.member(context, "author"), ReportRequestParser.member(context, "payer"));
+        ReceivableQuery query = new ReceivableQuery(
+                list,
+                dueDays,
+                ReportRequestParser.member(context, "author"),
+                ReportRequestParser.member(context, "payer"));
         respond(context, "receivables", BillingReport.RECEIVABLE_COLUMNS, query::page, query::rows);
     }
 
@@ -81,7 +85,9 @@ public record BillingReportApi(LocalMember self, StoreExecutor store, AccessAudi
         Function<Optional<CardId>, Future<PagedReport.Page<CardId>>> pages = after -> store.read(session -> {
                     BillingReport report = new BillingReport(self, new CardReadPolicy(caller).entries(session), today);
                     return patient.map(id -> ReportPage.of(
-                                    ReportRequestParser.cardsOf(report.access(), id, after), limit, card -> rows.apply(report, card)))
+                                    ReportRequestParser.cardsOf(report.access(), id, after),
+                                    limit,
+                                    card -> rows.apply(report, card)))
                             .orElseGet(() -> source.page(report, after, limit));
                 })
                 .compose(page -> auditor.record(caller, page.cards(), "billing report " + name, purpose)

@@ -272,7 +272,9 @@ class BillingReportTest extends ClaimTestBase {
     private String claimOnCard() {
         InMemoryConsortium.MemberNode node = member(OFFICE);
         CardJsonRenderer renderer = new CardJsonRenderer(
-                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())), new ClaimBalanceRenderer(node.self()));
+                node.self(),
+                new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())),
+                new ClaimBalanceRenderer(node.self()));
         JsonNode claim = node.read(session -> renderer.card(node.staffAccess(session), card))
                 .orElseThrow()
                 .at("/sections/billing/entries/0");

@@ -174,8 +174,8 @@ class OwnFinancialRecordTest extends BillingTestBase {
 
     private JsonNode claimOnCard(String organization) {
         LocalMember self = member(organization).self();
-        CardJsonRenderer renderer =
-                new CardJsonRenderer(self, new ProposalStatusRenderer(self, new FindingCatalog(Map.of())), new ClaimBalanceRenderer(self));
+        CardJsonRenderer renderer = new CardJsonRenderer(
+                self, new ProposalStatusRenderer(self, new FindingCatalog(Map.of())), new ClaimBalanceRenderer(self));
         return query(organization, report -> renderer.card(report.access(), card))
                 .orElseThrow()
                 .at("/sections/billing/entries/0");

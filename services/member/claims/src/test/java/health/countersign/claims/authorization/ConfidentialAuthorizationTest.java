@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.accounts.claim.X12Extension;
 import health.countersign.domain.Digest;
-import health.countersign.member.restriction.RestrictionFixtures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

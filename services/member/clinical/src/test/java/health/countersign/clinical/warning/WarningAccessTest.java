@@ -207,7 +207,9 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
     private ObjectNode renderCard(String member) {
         InMemoryConsortium.MemberNode node = consortium.member(member);
         CardJsonRenderer renderer = new CardJsonRenderer(
-                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())), EntryFieldSource.NONE);
+                node.self(),
+                new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())),
+                EntryFieldSource.NONE);
         return node.read(session -> renderer.card(staffAccess(node, session), card))
                 .orElseThrow();
     }

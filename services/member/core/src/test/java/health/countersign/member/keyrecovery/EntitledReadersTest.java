@@ -416,7 +416,9 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
     private List<String> flags(String organization) {
         MemberNode node = consortium.member(organization);
         CardJsonRenderer report = new CardJsonRenderer(
-                node.self(), new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())), EntryFieldSource.NONE);
+                node.self(),
+                new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())),
+                EntryFieldSource.NONE);
         return node.write(session -> report.card(node.staffAccess(session), card)
                 .orElseThrow()
                 .path("flags")

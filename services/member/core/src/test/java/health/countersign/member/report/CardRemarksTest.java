@@ -92,8 +92,8 @@ class CardRemarksTest extends InMemoryConsortiumTestBase {
 
     private List<String> remarks(String list, String id) {
         FindingCatalog catalog = new FindingCatalog(Map.of("outside-visit", "It began at another time."));
-        CardJsonRenderer report =
-                new CardJsonRenderer(hospital.self(), new ProposalStatusRenderer(hospital.self(), catalog), EntryFieldSource.NONE);
+        CardJsonRenderer report = new CardJsonRenderer(
+                hospital.self(), new ProposalStatusRenderer(hospital.self(), catalog), EntryFieldSource.NONE);
         JsonNode body = hospital.write(session -> report.card(hospital.staffAccess(session), card))
                 .orElseThrow();
         for (JsonNode entry : body.path("sections").path("medical").path(list)) {

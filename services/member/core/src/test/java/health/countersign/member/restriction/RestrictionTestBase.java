@@ -153,7 +153,8 @@ public abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
     }
 
     /** Encrypts and signs the content of a change under another header, as a dishonest author could. */
-    protected ProposalSubmitted forge(String author, ProposalSubmitted honest, Header draft, Optional<Bytes> restrictedKey) {
+    protected ProposalSubmitted forge(
+            String author, ProposalSubmitted honest, Header draft, Optional<Bytes> restrictedKey) {
         ContentDecryptionResult.Opened opened = member(author)
                 .read(session -> new ChangeContentDecryptor(member(author).self(), session)
                         .read(honest.proposal().header(), Optional.of(honest.ciphertext())))

@@ -83,7 +83,10 @@ public record AuthorizationReportApi(LocalMember self, StoreExecutor store, Acce
 
     private static AuthorizationQuery query(RoutingContext context, AuthorizationList list, Optional<Year> year) {
         return new AuthorizationQuery(
-                list, ReportRequestParser.member(context, "author"), ReportRequestParser.member(context, "payer"), year);
+                list,
+                ReportRequestParser.member(context, "author"),
+                ReportRequestParser.member(context, "payer"),
+                year);
     }
 
     /** Returns the pages of a list. Each is recorded in the audit log of its patients before it is used. */
@@ -99,8 +102,8 @@ public record AuthorizationReportApi(LocalMember self, StoreExecutor store, Acce
                             ResourceAccessPolicy access = new CardReadPolicy(caller).entries(session);
                             AuthorizationPager pager =
                                     new AuthorizationPager(new AuthorizationReport(self, access), query, after, limit);
-                            return patient.map(
-                                            id -> pager.ofCards(ReportRequestParser.cardsOf(access, id, Optional.empty())))
+                            return patient.map(id ->
+                                            pager.ofCards(ReportRequestParser.cardsOf(access, id, Optional.empty())))
                                     .orElseGet(pager::ofAllCards);
                         })
                         .compose(page -> auditor.record(caller, page.cards(), "billing report " + NAME, purpose)
