@@ -3,6 +3,7 @@ package health.countersign.server;
 import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.until;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
@@ -45,6 +46,7 @@ import health.countersign.platform.operations.ManagementServer;
 import health.countersign.platform.operations.ManagementSettings;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.platform.settings.Settings;
+import health.countersign.processes.FreePortAllocator;
 import health.countersign.restapi.MemberApiRouter;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.RuleSettings;
@@ -92,6 +94,7 @@ final class EmbeddedConsortium {
     private static final String ISSUER = "https://localhost/issuer";
     private static final String AUDIENCE = "countersign";
     private static final long TIMEOUT_SECONDS = 180;
+    private static final ObjectNode API_DOCUMENT = MemberApiRouter.document();
 
     final Vertx vertx = Vertx.vertx();
     final FoundingResult foundingResult;
@@ -109,6 +112,7 @@ final class EmbeddedConsortium {
     private final LocalTokenIssuer issuer;
     private final WebClient client;
     private final Map<OrganizationId, MemberVerticle> members = new ConcurrentHashMap<>();
+    private final Map<OrganizationId, Integer> ports = new ConcurrentHashMap<>();
     private final Map<OrganizationId, Integer> fixedPorts = new HashMap<>();
     private final Map<String, ManagementServer> endpoints = new HashMap<>();
     private Duration outcomeRetention = Duration.ofDays(30);
@@ -147,8 +151,8 @@ final class EmbeddedConsortium {
         this.node = await(EmbeddedLedgerNode.start(vertx, LedgerSettings.in(directory.resolve("ledger")), ed25519));
         this.ledger = new BigchainDbLedger(
                 vertx, BigchainDbSettings.of(new BigchainDbSettings.Node(node.uri(), node.eventsUri())));
-        this.client = ContractCheckingClientFactory.create(
-                vertx, new PoolOptions().setHttp1MaxSize(4_000), MemberApiRouter.document());
+        this.client =
+                ContractCheckingClientFactory.create(vertx, new PoolOptions().setHttp1MaxSize(4_000), API_DOCUMENT);
         startBroker("broker");
         for (Transaction genesis : foundingResult.genesis()) {
             await(ledger.post(genesis));
@@ -163,15 +167,31 @@ final class EmbeddedConsortium {
         log = EventLog.open(vertx, kafka, new SimpleMeterRegistry());
     }
 
-    /** Starts the validator and every member. */
+    /** Reserves the port of every member, so that each member knows the addresses of all others when it starts. */
+    void reservePorts() {
+        founders().forEach(id -> fixedPorts.put(id, freePort()));
+    }
+
+    private static List<OrganizationId> founders() {
+        return FoundingTerms.localExample().founders().stream()
+                .map(PlannedFoundingMember::id)
+                .toList();
+    }
+
+    private static int freePort() {
+        return FreePortAllocator.take(1).get(0);
+    }
+
+    /**
+     * Starts the validator and every member. Unless the ports were {@linkplain #reservePorts reserved}, a member knows
+     * only the addresses of the founders that precede it.
+     */
     EmbeddedConsortium start() throws Exception {
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
         VerticleDependencies platform =
                 new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics));
         validator = await(vertx.deployVerticle(new ValidatorVerticle(validator(), platform)));
-        for (PlannedFoundingMember founder : FoundingTerms.localExample().founders()) {
-            start(founder.id().value());
-        }
+        await(Future.join(founders().stream().map(this::deploy).toList()));
         return this;
     }
 
@@ -189,15 +209,19 @@ final class EmbeddedConsortium {
     }
 
     void start(String organization) {
-        OrganizationId id = new OrganizationId(organization);
+        await(deploy(new OrganizationId(organization)));
+    }
+
+    private Future<String> deploy(OrganizationId id) {
         PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         HealthCheckRegistry health = new HealthCheckRegistry(metrics);
         VerticleDependencies platform = new VerticleDependencies(WallClock.system(), metrics, health);
         ManagementSettings endpoint = new ManagementSettings("127.0.0.1", 0);
-        endpoints.put(organization, await(ManagementServer.start(vertx, endpoint, health, metrics)));
+        endpoints.put(id.value(), await(ManagementServer.start(vertx, endpoint, health, metrics)));
+        ports.put(id, fixedPorts.containsKey(id) ? fixedPorts.get(id) : freePort());
         MemberVerticle member = new MemberVerticle(settings(id), platform, rules());
         members.put(id, member);
-        await(vertx.deployVerticle(member));
+        return vertx.deployVerticle(member);
     }
 
     /** Sends a GET to a service that may still be starting. Returns empty if it is not listening yet. */
@@ -214,7 +238,12 @@ final class EmbeddedConsortium {
     }
 
     void stop(String organization) {
-        stop(members.remove(new OrganizationId(organization)));
+        await(undeploy(new OrganizationId(organization)));
+    }
+
+    private Future<Void> undeploy(OrganizationId id) {
+        ports.remove(id);
+        return vertx.undeploy(members.remove(id).deploymentID());
     }
 
     void stop(MemberVerticle member) {
@@ -226,10 +255,9 @@ final class EmbeddedConsortium {
         await(vertx.undeploy(validator));
     }
 
-    void stopMembers() throws Exception {
-        for (OrganizationId id : List.copyOf(members.keySet())) {
-            stop(id.value());
-        }
+    void stopMembers() {
+        await(Future.join(
+                List.copyOf(members.keySet()).stream().map(this::undeploy).toList()));
     }
 
     /** Stops the running members, replaces the broker with an empty one, and starts the validator and all members. */
@@ -256,6 +284,11 @@ final class EmbeddedConsortium {
     /** Returns the most recently started replica of a member. */
     MemberVerticle member(String organization) {
         return members.get(new OrganizationId(organization));
+    }
+
+    /** Returns the most recently started replica of each running member. */
+    Set<MemberVerticle> runningMembers() {
+        return Set.copyOf(members.values());
     }
 
     /** Signs and stores a change without sending it, as if the member had been killed just after signing. */
@@ -298,12 +331,12 @@ final class EmbeddedConsortium {
                                 .resolve("keys"),
                         Optional.empty()),
                 stores.apply(id),
-                Settings.of(HttpSettings.class, Map.of("port", fixedPorts.getOrDefault(id, 0))),
+                Settings.of(HttpSettings.class, Map.of("port", ports.get(id))),
                 new AuthSettings(
                         AUDIENCE,
                         Map.of("local", issuer()),
                         Optional.of(PeerServiceCallSettingsBuilder.of(
-                                members, new Local(ISSUER, directory.resolve("issuer.key")))),
+                                peerPorts(id), new Local(ISSUER, directory.resolve("issuer.key")))),
                         Optional.empty(),
                         GatewayLocation.NONE),
                 kafka(),
@@ -311,6 +344,13 @@ final class EmbeddedConsortium {
                 Settings.of(FhirSettings.class, Map.of()),
                 cdsHooks,
                 Map.of());
+    }
+
+    private Map<OrganizationId, Integer> peerPorts(OrganizationId self) {
+        Map<OrganizationId, Integer> peers = new HashMap<>(fixedPorts);
+        peers.putAll(ports);
+        peers.remove(self);
+        return peers;
     }
 
     private AuthSettings.Issuer issuer() {
@@ -435,7 +475,7 @@ final class EmbeddedConsortium {
      * Closes the consortium. The broker is closed even if other steps fail, because Kafka halts the JVM if a running
      * broker's data directory is deleted.
      */
-    void close() throws Exception {
+    void close() {
         EmbeddedBroker last = broker;
         try (last) {
             stopMembers();

@@ -8,17 +8,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Builds the settings for calls between the services of an {@link EmbeddedConsortium}. A service gets only the
- * addresses of the services that started earlier.
- */
+/** Builds the settings for calls between the services of an {@link EmbeddedConsortium}. */
 final class PeerServiceCallSettingsBuilder {
     private PeerServiceCallSettingsBuilder() {}
 
-    static PeerServiceCallSettings of(
-            Map<OrganizationId, MemberVerticle> started, PeerServiceCallSettings.Local issuer) {
+    static PeerServiceCallSettings of(Map<OrganizationId, Integer> ports, PeerServiceCallSettings.Local issuer) {
         Map<String, URI> services = new HashMap<>();
-        started.forEach((id, member) -> services.put(id.value(), URI.create("http://127.0.0.1:" + member.port())));
+        ports.forEach((id, port) -> services.put(id.value(), URI.create("http://127.0.0.1:" + port)));
         return new PeerServiceCallSettings(
                 services, Optional.of("countersign"), Optional.empty(), Optional.of(issuer), Duration.ofSeconds(3));
     }
