@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests which parts of a medical change are disclosed to the other parties of its card, and how that is audited. */
-class CitationIT extends MemberApiTestBase {
+class CitationIT extends SharedConsortiumTestBase {
     private static final String VISIT = "&encounter=Encounter/e1";
 
     private String card;
@@ -63,7 +63,7 @@ class CitationIT extends MemberApiTestBase {
         getAs("billing-office", byReference("cited", "code") + VISIT);
         getAs("billing-office", byChange("0") + VISIT + "&reason=asked%20by%20the%20auditor");
         getAs("hospital-b", byChange("0"));
-        getAs("billing-office", byReference("unknown", "code"));
+        getMissing(byReference("unknown", "code"));
 
         JsonArray reads = getAs("hospital-a", "/v1/cards/" + card + "/reads")
                 .bodyAsJsonObject()
@@ -84,7 +84,7 @@ class CitationIT extends MemberApiTestBase {
     @Test
     void auditsBilledEncounter() throws Exception {
         expect(200, getAs("billing-office", byReference("cited", "code") + "&encounter=Encounter/e1"));
-        expect(409, getAs("billing-office", byReference("cited", "code") + "&encounter=Encounter/never"));
+        expect(409, getMissing(byReference("cited", "code") + "&encounter=Encounter/never"));
 
         assertThat(auditedReads("hospital-a", card))
                 .contains("citation " + change + " for Encounter/e1", "no citation of Observation/cited")
@@ -129,7 +129,6 @@ class CitationIT extends MemberApiTestBase {
                  supportingInfo: [{sequence: 1, valueReference: {reference: 'Observation/cited'}}],
                  item: [{sequence: 1, encounter: [{reference: 'Encounter/e1'}]}]}
                 """, reference("Patient/" + patient));
-        restart("billing-office");
 
         String billed = commit("billing-office", card, claim);
 
@@ -223,6 +222,14 @@ class CitationIT extends MemberApiTestBase {
 
     private static HttpResponse<Buffer> getAs(String caller, String path) throws Exception {
         return await(consortium.get("hospital-a", caller, path));
+    }
+
+    /** Asks as the billing office for an entry that is never committed. The service waits as long as it is asked to. */
+    private static HttpResponse<Buffer> getMissing(String path) {
+        return await(consortium
+                .request(consortium.anonymous("hospital-a", HttpMethod.GET, path), "billing-office")
+                .putHeader("prefer", "wait=1")
+                .send());
     }
 
     private String byReference(String id, String fields) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that clinical warnings reach REST and FHIR clients, and disclose only what each caller may read. */
-class ClinicalWarningsIT extends MemberApiTestBase {
+class ClinicalWarningsIT extends SharedConsortiumTestBase {
     private static final String OWN = "hospital-a";
     private static final String OTHER = "hospital-b";
     private static final String SUBSTANCE = "Benzylpenicillin";

@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a billing office, which cannot read the medical section, bills confidential care. */
-class ConfidentialClaimIT extends MemberApiTestBase {
+class ConfidentialClaimIT extends SharedConsortiumTestBase {
     private static final String HOSPITAL = "hospital-a";
     private static final String OFFICE = "billing-office";
     private static final String INSURER = "insurer";
@@ -27,12 +26,6 @@ class ConfidentialClaimIT extends MemberApiTestBase {
     private static final String ORDINARY = "M54.5";
 
     private String card;
-
-    /** Restarts the billing office, which knows only the addresses of the services that started before it. */
-    @BeforeAll
-    void connectPeers() {
-        restart(OFFICE);
-    }
 
     @BeforeEach
     void openCard() {

@@ -10,11 +10,13 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tests two hospitals that register the same patient concurrently over HTTP. */
-class JoinedCardsIT extends MemberApiTestBase {
+class JoinedCardsIT extends SharedConsortiumTestBase {
     private static final List<String> HOSPITALS = List.of("hospital-a", "hospital-b");
+    private static final String MRN = UUID.randomUUID().toString();
 
     private static Future<HttpResponse<Buffer>> post(String organization, JsonObject resource) {
         return consortium.post(organization, "/fhir/" + resource.getString("resourceType"), resource);
@@ -25,7 +27,7 @@ class JoinedCardsIT extends MemberApiTestBase {
     }
 
     private static JsonObject identifier() {
-        return new JsonObject().put("system", "http://example.org/mrn").put("value", "twice-1");
+        return new JsonObject().put("system", "http://example.org/mrn").put("value", MRN);
     }
 
     private static JsonObject condition() {
@@ -48,7 +50,7 @@ class JoinedCardsIT extends MemberApiTestBase {
             String id = await(registered.get(i)).bodyAsJsonObject().getString("id");
             String hospital = HOSPITALS.get(i);
             until(() -> read(hospital, "/fhir/Condition?patient=" + id).getInteger("total") == 2);
-            assertThat(read(hospital, "/v1/cards?identifier=twice-1").getJsonArray("cards"))
+            assertThat(read(hospital, "/v1/cards?identifier=" + MRN).getJsonArray("cards"))
                     .hasSize(2);
         }
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests over HTTP that a label reaches the related entries, and that the response reports it. */
-class LabelSpreadIT extends MemberApiTestBase {
+class LabelSpreadIT extends SharedConsortiumTestBase {
 
     private static final String A = "hospital-a";
     private static final String B = "hospital-b";

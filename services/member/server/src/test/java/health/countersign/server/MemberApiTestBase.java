@@ -61,6 +61,8 @@ abstract class MemberApiTestBase {
 
     @BeforeAll
     void start() throws Exception {
+        // An idle consortium uses as much CPU time during an average class as starting it again takes.
+        SharedConsortiumTestBase.discard();
         consortium = found();
         consortium.start();
     }

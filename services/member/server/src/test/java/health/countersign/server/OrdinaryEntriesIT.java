@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Checks that entries from other systems are stored on the card exactly as they were sent. */
-class OrdinaryEntriesIT extends MemberApiTestBase {
+class OrdinaryEntriesIT extends SharedConsortiumTestBase {
     @Test
     void acceptsReferenceToEntryOnNoCard() throws Exception {
         String card = open(patient);

@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tests searching for a card by patient identifier, and checks that the search is recorded in the audit log. */
-class PersonSearchIT extends MemberApiTestBase {
+class PersonSearchIT extends SharedConsortiumTestBase {
     @Test
     void identifierFindsCardAtEachOrganization() throws Exception {
         String mrn = "MRN 7&ü" + patient;

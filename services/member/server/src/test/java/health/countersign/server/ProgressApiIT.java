@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tests the routes that a client polls. They must reveal no patient data, because they are not audited. */
-class ProgressApiIT extends MemberApiTestBase {
+class ProgressApiIT extends SharedConsortiumTestBase {
     private static final String HOST = "hospital-a";
 
     @Test

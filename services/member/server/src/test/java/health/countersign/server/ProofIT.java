@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the proofs that a service provides for verification, and its reports on refused changes. */
-class ProofIT extends MemberApiTestBase {
+class ProofIT extends SharedConsortiumTestBase {
     @TempDir
     Path modules;
 

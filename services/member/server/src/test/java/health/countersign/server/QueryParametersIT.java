@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * Tests that the server accepts exactly the query parameter values that the OpenAPI schema allows. Every parameter is
  * tried with valid and invalid values.
  */
-class QueryParametersIT extends MemberApiTestBase {
+class QueryParametersIT extends SharedConsortiumTestBase {
     private static final List<String> VALUES = List.of(
             "",
             "-1",
