@@ -60,6 +60,9 @@ public final class Eventually {
     }
 
     private static ConditionFactory waiting() {
-        return Awaitility.await().pollDelay(Duration.ZERO).atMost(TIMEOUT);
+        return Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(new AdaptivePollInterval())
+                .atMost(TIMEOUT);
     }
 }

@@ -1,8 +1,7 @@
 package health.countersign.lab.simulation;
 
+import health.countersign.processes.AdaptivePollInterval;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
@@ -11,8 +10,6 @@ import org.awaitility.Awaitility;
 public final class Polling {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
-    private static final Duration INTERVAL_STEP = Duration.ofMillis(20);
-    private static final Duration MAX_INTERVAL = Duration.ofMillis(200);
 
     private Polling() {}
 
@@ -20,8 +17,7 @@ public final class Polling {
     public static <T> T until(Callable<T> supplier, Predicate<? super T> condition) {
         return Awaitility.await()
                 .pollDelay(Duration.ZERO)
-                .pollInterval(
-                        (count, previous) -> Collections.min(List.of(INTERVAL_STEP.multipliedBy(count), MAX_INTERVAL)))
+                .pollInterval(new AdaptivePollInterval())
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .atMost(TIMEOUT)
