@@ -56,6 +56,12 @@
           <include>Verify.java</include>
         </includes>
       </resource>
+      <resource>
+        <directory>../../services/image</directory>
+        <includes>
+          <include>classes.gz</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <plugin>

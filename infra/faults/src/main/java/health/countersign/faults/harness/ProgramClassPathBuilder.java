@@ -4,6 +4,7 @@ import health.countersign.faults.agent.FaultHookJarWriter;
 import health.countersign.processes.JavaCommandBuilder;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
 /**
  * Prepares the class path of the programs under test. The class path starts with a JAR of classes that have fault hooks
@@ -25,24 +27,8 @@ import java.util.stream.Stream;
 public final class ProgramClassPathBuilder {
     private static final String CLASS_PATH = "java.class.path";
 
-    /**
-     * The arguments for a short load test. The classes that this test loads go into the class data sharing archive. The
-     * test runs all programs in one JVM.
-     */
-    private static final List<String> TRAINING_RUN =
-            List.of("load", "--warm-up", "100", "--changes", "100", "--cards", "10", "--rate", "50");
-
-    /**
-     * Patterns for the classes to leave out of the JVM's class data sharing archive. Each pattern is matched against
-     * the lines of the JVM's list of loaded classes. The following classes are left out:
-     *
-     * <ul>
-     *   <li>Classes generated at runtime, because they cannot be archived.
-     *   <li>Some lambdas, and the PostgreSQL driver's classes for newer Java versions, because they would crash the
-     *       JVM.
-     * </ul>
-     */
-    private static final List<String> NOT_ARCHIVED = List.of("#", "@", "source:", "org/postgresql/");
+    /** The classes that the programs load, as listed for the container images. */
+    private static final String CLASS_LIST = "/classes.gz";
 
     private final Path jar = jar();
     private final Path directory = jar.resolveSibling("program-classes").toAbsolutePath();
@@ -117,40 +103,25 @@ public final class ProgramClassPathBuilder {
 
     private void createArchive() throws IOException, InterruptedException {
         Path work = Files.createTempDirectory(directory, "making-");
-        Path loaded = work.resolve("loaded");
-        run(
-                work,
-                "health.countersign.lab.LabMain",
-                List.of("-XX:TieredStopAtLevel=1", "-XX:DumpLoadedClassList=" + loaded),
-                TRAINING_RUN);
         Path classes = work.resolve("classes");
-        try (Stream<String> lines = Files.lines(loaded)) {
-            Files.write(
-                    classes,
-                    lines.filter(line -> NOT_ARCHIVED.stream().noneMatch(line::contains))
-                            .distinct()
-                            .toList());
+        try (InputStream list = new GZIPInputStream(ProgramClassPathBuilder.class.getResourceAsStream(CLASS_LIST))) {
+            Files.copy(list, classes);
         }
         Path draft = work.resolve("classes.jsa");
-        run(
-                work,
-                "-version",
-                List.of("-Xshare:dump", "-XX:SharedClassListFile=" + classes, "-XX:SharedArchiveFile=" + draft),
-                List.of());
+        List<String> options = List.of(
+                "-XX:TieredStopAtLevel=1",
+                "-Xshare:dump",
+                "-XX:SharedClassListFile=" + classes,
+                "-XX:SharedArchiveFile=" + draft);
+        new ProcessBuilder(JavaCommandBuilder.command("-version", options, List.of()))
+                .redirectErrorStream(true)
+                .redirectOutput(work.resolve("log").toFile())
+                .start()
+                .waitFor();
         if (Files.notExists(draft)) {
             throw new IllegalStateException(
                     "the JVM did not create the class data sharing archive; see its output in " + work);
         }
         Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private static void run(Path work, String mainClass, List<String> options, List<String> arguments)
-            throws IOException, InterruptedException {
-        new ProcessBuilder(JavaCommandBuilder.command(mainClass, options, arguments))
-                .redirectErrorStream(true)
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(work.resolve("log").toFile()))
-                .start()
-                .waitFor();
     }
 }
