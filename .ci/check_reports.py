@@ -55,14 +55,6 @@ def read_report(file: Path) -> Iterator[TestResult]:
         yield TestResult(case.get("classname", ""), case.get("name", ""), reason, retried, failed)
 
 
-def without_class(shards: dict[str, list[str]], name: str | None) -> dict[str, list[str]]:
-    """Returns the shards without the selectors of a test class."""
-    return {
-        shard: [selector for selector in selectors if selector.split("#")[0] != name]
-        for shard, selectors in shards.items()
-    }
-
-
 def check_skips(results: list[TestResult], deferred: list[str]) -> list[str]:
     """Prints the expected skips and returns an error for each other one. Shards run the deferred tests."""
     errors = []
@@ -81,14 +73,17 @@ def check_skips(results: list[TestResult], deferred: list[str]) -> list[str]:
     return errors
 
 
-def check(results: list[TestResult], shards: dict[str, list[str]], shard: str | None, strict: bool) -> list[str]:
+def check(
+    results: list[TestResult], shards: dict[str, list[str]], shard: str | None, strict: bool, partial: bool
+) -> list[str]:
     """Returns the errors of a run. The shard is None for a run without the long-running tests."""
     long_running = [selector for selectors in shards.values() for selector in selectors]
     errors = check_skips(results, [] if shard else long_running)
     # Maven succeeds despite failed tests if the environment sets maven.test.failure.ignore.
     errors += [f"failed: {result}" for result in results if result.failed]
-    # A run without the long-running tests reports them as skipped, so a misspelled name fails on every commit.
-    for selector in shards[shard] if shard else long_running:
+    # A run without the long-running tests reports them as skipped, so a misspelled name fails there too.
+    expected = shards[shard] if shard else long_running
+    for selector in [] if partial else expected:
         if not any(result.matches(selector) for result in results):
             errors.append(f"listed in .ci/shards, but not in any test report: {selector}")
     retried = [f"passed only on retry: {result}" for result in results if result.passed_on_retry]
@@ -105,13 +100,13 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("checkout", type=Path, help="the checkout in which the tests ran")
     parser.add_argument("--shard", help="the shard of .ci/shards that ran")
-    parser.add_argument("--excluded", metavar="CLASS", help="a test class that the run did not include")
+    parser.add_argument("--partial", action="store_true", help="the run included only some test classes")
     parser.add_argument("--fail-on-retry", action="store_true", help="fail if a test passed only on retry")
     arguments = parser.parse_args()
     reports = sorted(arguments.checkout.glob("**/target/**/*-reports/TEST-*.xml"))
     results = [result for report in reports for result in read_report(report)]
-    shards = without_class(read_shards(arguments.checkout / ".ci" / "shards"), arguments.excluded)
-    errors = check(results, shards, arguments.shard, arguments.fail_on_retry)
+    shards = read_shards(arguments.checkout / ".ci" / "shards")
+    errors = check(results, shards, arguments.shard, arguments.fail_on_retry, arguments.partial)
     for error in errors:
         print(f"ERROR: {error}")
     return 1 if errors else 0

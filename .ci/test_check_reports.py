@@ -4,7 +4,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from check_reports import check, read_report, without_class
+from check_reports import check, read_report
 
 SHARDS = {"slow": ["SlowIT", "MixedIT#slow"]}
 PASSED = '<testcase name="quick" classname="a.MixedIT"/>'
@@ -15,11 +15,11 @@ WHOLE_SHARD = '<testcase name="any" classname="a.SlowIT"/><testcase name="slow(i
 RETRIED = '<testcase name="unstable" classname="a.FlakyIT"><flakyFailure message="timeout"/></testcase>'
 
 
-def errors(test_cases: str, shard: str | None = None, strict: bool = False) -> list[str]:
+def errors(test_cases: str, shard: str | None = None, strict: bool = False, partial: bool = False) -> list[str]:
     with tempfile.TemporaryDirectory() as directory:
         report = Path(directory, "TEST-a.Suite.xml")
         report.write_text(f'<testsuite name="a.Suite">{test_cases}</testsuite>', encoding="utf-8")
-        return check(list(read_report(report)), SHARDS, shard, strict)
+        return check(list(read_report(report)), SHARDS, shard, strict, partial)
 
 
 class CheckReportsTest(unittest.TestCase):
@@ -42,9 +42,8 @@ class CheckReportsTest(unittest.TestCase):
     def test_listed_test_that_does_not_exist_fails(self) -> None:
         self.assertIn("listed in .ci/shards, but not in any test report: SlowIT", errors(PASSED))
 
-    def test_excluded_class_is_not_expected_in_the_reports(self) -> None:
-        self.assertEqual(without_class(SHARDS, "MixedIT"), {"slow": ["SlowIT"]})
-        self.assertEqual(without_class(SHARDS, None), SHARDS)
+    def test_partial_run_need_not_report_the_tests_of_shards(self) -> None:
+        self.assertEqual(errors(PASSED, partial=True), [])
 
     def test_retry_fails_only_a_strict_run(self) -> None:
         self.assertEqual(errors(DEFERRED + RETRIED), [])

@@ -13,19 +13,38 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  test:
+  list:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        run: echo "parts=$(.ci/run --parts | jq --raw-input . | jq --slurp --compact-output .)" >>"$GITHUB_OUTPUT"
+
+  test:
+    name: ${{ matrix.part }}
+    needs: list
+    runs-on: ubuntu-24.04
+    timeout-minutes: 70
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.list.outputs.parts) }}
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: .ci/run
+      - run: .ci/run "$PART"
         env:
+          PART: ${{ matrix.part }}
           TMPDIR: ${{ runner.temp }}
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.part }}
           path: ${{ runner.temp }}/tmp.*/countersign/**/target/*-reports
