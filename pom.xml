@@ -49,9 +49,9 @@
     <module>services/notification</module>
     <module>services/gateway</module>
     <module>infra/embedded</module>
-    <module>infra/integration-services</module>
     <module>infra/bigchaindb</module>
     <module>infra/kafka</module>
+    <module>infra/integration-services</module>
     <module>services/countersign</module>
     <module>infra/lab</module>
     <module>infra/integration</module>
@@ -70,7 +70,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.lint>-Xlint:all,-processing,-serial,-classfile,-path</java.lint>
     <!-- The heap and the metaspace of test JVMs start large, because each step of growth costs a full collection. -->
-    <test.jvm>-Xms1g -Xmx1g -XX:MetaspaceSize=256m -XX:+UseSerialGC ${test.jit}</test.jvm>
+    <test.heap>-Xms1g -Xmx1g</test.heap>
+    <test.jvm>${test.heap} -XX:MetaspaceSize=256m -XX:+UseSerialGC ${test.jit}</test.jvm>
     <!--
       Most test JVMs are too short-lived to benefit from the optimizing JIT compiler. A module whose campaigns keep a
       JVM busy for minutes sets "test.jit" to "test.jit.busy", in which the profile "campaigns" enables that compiler.

@@ -14,7 +14,7 @@
   <name>Countersign: local BigchainDB network</name>
 
   <properties>
-    <!-- The integration tests run in infra/integration, so that dependent modules do not wait for them. -->
+    <!-- The integration tests run in infra/integration-services, so that dependent modules do not wait. -->
     <skipITs>true</skipITs>
   </properties>
 

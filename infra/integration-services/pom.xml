@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>countersign-integration-services</artifactId>
-  <name>Countersign: integration tests of platform and services</name>
+  <name>Countersign: integration tests of platform, servers and services</name>
   <description>
     Runs the integration tests (*IT) of modules that are built early, in parallel with the build of the others. Those of
     later modules run in infra/integration.
@@ -23,20 +23,6 @@
   </properties>
 
   <dependencies>
-    <dependency>
-      <!-- Only orders the build: after the gateway's tests, the remaining modules leave a processor free. -->
-      <groupId>health.countersign</groupId>
-      <artifactId>countersign-gateway</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <!-- The modules whose tests run here. -->
     <dependency>
       <groupId>health.countersign</groupId>
@@ -59,6 +45,18 @@
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-notification</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-bigchaindb</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-kafka</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -135,6 +133,41 @@
       <artifactId>standardwebhooks</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-bigchaindb</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-kafka</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.bigchaindb</groupId>
+      <artifactId>bigchaindb-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.http-client</groupId>
+      <artifactId>google-http-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -148,6 +181,8 @@
             <dependency>health.countersign:countersign-embedded:test-jar</dependency>
             <dependency>health.countersign:countersign-validator:test-jar</dependency>
             <dependency>health.countersign:countersign-notification:test-jar</dependency>
+            <dependency>health.countersign:countersign-bigchaindb:test-jar</dependency>
+            <dependency>health.countersign:countersign-kafka:test-jar</dependency>
           </dependenciesToScan>
         </configuration>
       </plugin>

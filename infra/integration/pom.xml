@@ -23,6 +23,8 @@
     <maven.install.skip>true</maven.install.skip>
     <it.forks>3</it.forks>
     <test.jit>${test.jit.busy}</test.jit>
+    <!-- Only the young generation is larger than in other test JVMs, because a busy consortium fills it in seconds. -->
+    <test.heap>-Xms1700m -Xmx1700m -Xmn1g</test.heap>
   </properties>
 
   <dependencies>
@@ -45,7 +47,10 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The modules whose tests run here. -->
+    <!--
+      The modules whose tests run here, in this order. The lab's tests keep both processors busy, so they come last.
+      The others often wait, and run beside the tests of infra/partners and infra/architecture.
+    -->
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-store</artifactId>
@@ -72,29 +77,17 @@
     </dependency>
     <dependency>
       <groupId>health.countersign</groupId>
-      <artifactId>countersign-page</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>health.countersign</groupId>
-      <artifactId>countersign-bigchaindb</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>health.countersign</groupId>
-      <artifactId>countersign-kafka</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>health.countersign</groupId>
       <artifactId>countersign-lab</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <!-- The dependencies of those tests. -->
+    <dependency>
+      <groupId>health.countersign</groupId>
+      <artifactId>countersign-page</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-platform</artifactId>
@@ -146,31 +139,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.bigchaindb</groupId>
-      <artifactId>bigchaindb-driver</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>okhttp</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.google.http-client</groupId>
-      <artifactId>google-http-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>
       <scope>test</scope>
@@ -198,13 +166,12 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <runOrder>filesystem</runOrder>
           <dependenciesToScan>
             <dependency>health.countersign:countersign-store:test-jar</dependency>
             <dependency>health.countersign:countersign-member:test-jar</dependency>
             <dependency>health.countersign:countersign-claims:test-jar</dependency>
             <dependency>health.countersign:countersign-server:test-jar</dependency>
-            <dependency>health.countersign:countersign-bigchaindb:test-jar</dependency>
-            <dependency>health.countersign:countersign-kafka:test-jar</dependency>
             <dependency>health.countersign:countersign-lab:test-jar</dependency>
           </dependenciesToScan>
         </configuration>
