@@ -21,7 +21,10 @@ RESOURCE = re.compile(r"(?P<module>.+)/src/(?P<set>main|test)/.+")
 QUALIFIED_NAME = re.compile(r"health\.countersign(?:\.[a-z0-9]+)*\.[A-Z]\w*")
 SIMPLE_NAME = re.compile(r"\b[A-Z]\w*")
 # These tests find their subjects by scanning the tree, so no reference leads to them.
-SCANNING_TESTS = {".java": ["ArchitectureTest", "ImportCyclesTest"], ".md": ["MarkdownLinksTest"]}
+SCANNING_TESTS = {
+    ".java": ["ArchitectureTest", "ErrorReferenceTest", "ImportCyclesTest"],
+    ".md": ["MarkdownLinksTest", "SettingsReferenceTest"],
+}
 # These modules run the integration tests of the modules that they depend on.
 INTEGRATION_MODULES = ["infra/integration", "infra/integration-services"]
 
