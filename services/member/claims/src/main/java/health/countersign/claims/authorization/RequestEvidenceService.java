@@ -12,6 +12,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.SecurityLabels;
+import health.countersign.store.content.AttachmentReference;
 import health.countersign.store.content.Content;
 import io.vertx.core.Future;
 import java.util.HashMap;

@@ -17,7 +17,7 @@ import health.countersign.store.entry.ResourceRepository;
 import java.util.Optional;
 
 /** Checks that a user may post a line of a check to a claim. */
-public record AssignmentValidator(LocalMember self, ResourceAccessPolicy access, StoredLine line) {
+record AssignmentValidator(LocalMember self, ResourceAccessPolicy access, StoredLine line) {
     /**
      * Returns the target of a request with the fields {@code claim} and {@code note}.
      *

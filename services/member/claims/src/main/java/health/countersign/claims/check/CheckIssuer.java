@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Proposes a payer's new checks. */
-public record CheckIssuer(CheckDependencies context) {
+record CheckIssuer(CheckDependencies context) {
     private record Draft(CheckParties parties, CheckFile file) {}
 
     /**

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Renders checks and unmatched amounts as JSON. An instance serves one request. */
-public final class CheckRenderer {
+final class CheckRenderer {
     /** A page of checks ends as soon as it has this many lines. */
     private static final int MAX_LINES_PER_PAGE = 5_000;
 

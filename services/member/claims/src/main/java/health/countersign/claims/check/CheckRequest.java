@@ -13,7 +13,7 @@ import java.util.UUID;
  * @param payee the member that the payer names as the payee
  * @param office the member that the payer names as the payee's billing office
  */
-public record CheckRequest(
+record CheckRequest(
         UUID id,
         CheckHeading heading,
         CheckFile file,

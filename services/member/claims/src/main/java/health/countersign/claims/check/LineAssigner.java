@@ -30,7 +30,7 @@ import java.util.Optional;
  *
  * @param check the check's card
  */
-public record LineAssigner(CheckDependencies context, WriteAuditor audit, CardId check, int position) {
+record LineAssigner(CheckDependencies context, WriteAuditor audit, CardId check, int position) {
     private enum Step {
         PROPOSE,
         WAIT,

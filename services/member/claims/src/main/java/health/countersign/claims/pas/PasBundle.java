@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A PAS Request Bundle or Inquiry Request Bundle, which resolves the references between its resources. */
-public final class PasBundle {
+final class PasBundle {
     private static final int MAX_ENTRIES = 5_000;
     private static final Entry MISSING = new Entry("", MissingNode.getInstance());
 

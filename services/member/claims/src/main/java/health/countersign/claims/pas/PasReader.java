@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Builds the responses of the PAS operations for one caller, from one snapshot of the store. */
-public final class PasReader {
+final class PasReader {
     private static final String RESPONSE_PROFILE = "profile-pas-response-bundle";
     private static final String INQUIRY_PROFILE = "profile-pas-inquiry-response-bundle";
 

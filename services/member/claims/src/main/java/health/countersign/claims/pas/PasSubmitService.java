@@ -12,7 +12,7 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Stores a PAS request exactly once, and waits for the payer's receipt and decision. Confined to one event loop. */
-public record PasSubmitService(SharedApiDependencies member, FhirWriter writer, RequestEvidenceService evidence) {
+record PasSubmitService(SharedApiDependencies member, FhirWriter writer, RequestEvidenceService evidence) {
     private static final int MAX_ATTEMPTS = 5;
 
     /** Rolls back the signing of a request, because a competing request was signed first. */

@@ -2,6 +2,7 @@ package health.countersign.clinical.record;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.chart.reading.ReadingContext;
+import health.countersign.chart.reconcile.Reconciler;
 import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;

@@ -3,7 +3,7 @@ package health.countersign.clinical.warning;
 import java.util.function.Predicate;
 
 /** The clinical warnings that a client wants in the response to a write ({@code Prefer: clinical-warnings=...}). */
-public enum WarningPreference {
+enum WarningPreference {
     /** The warnings from all entries that the caller may read. This is the default. */
     ALL,
     /** Only texts that quote no restricted entry, for a client that stores them or passes them on. */

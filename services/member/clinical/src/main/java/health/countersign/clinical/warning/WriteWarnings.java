@@ -20,8 +20,7 @@ import java.util.stream.Collectors;
  * @param byIndex the warnings of each Bundle entry
  * @param disclosedCards the cards about which the warnings disclose something
  */
-public record WriteWarnings(
-        Map<Integer, List<ClinicalWarning<CurrentResourceVersion>>> byIndex, Set<CardId> disclosedCards)
+record WriteWarnings(Map<Integer, List<ClinicalWarning<CurrentResourceVersion>>> byIndex, Set<CardId> disclosedCards)
         implements WriteWarningSource.Warnings {
     static final WriteWarnings NONE = new WriteWarnings(Map.of(), Set.of());
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param responses the response to each entry, by index
  */
-public record WrittenDraftFinder(BundleRequest bundle, BundlePlan plan, Map<Integer, ObjectNode> responses) {
+record WrittenDraftFinder(BundleRequest bundle, BundlePlan plan, Map<Integer, ObjectNode> responses) {
     static final Set<String> CHECKED_TYPES = Set.of(
             "MedicationRequest",
             "MedicationStatement",

@@ -23,7 +23,11 @@ import java.util.Optional;
  * this review needs only the entries.
  */
 public record CheckReview(Epoch epoch, SqlSession session, Header header) {
-    /** @param bases the version that the change replaces, by the name of each item that it modifies */
+    /**
+     * Returns the verdict on the change's content.
+     *
+     * @param bases the version that the change replaces, by the name of each item that it modifies
+     */
     public ReviewVerdict review(Content content, Map<String, Optional<ChangeId>> bases) {
         return new ReviewVerdict(
                 isValid(content, bases) ? List.of() : List.of(MandatoryRefusalReason.CHECK_INVALID.finding()),

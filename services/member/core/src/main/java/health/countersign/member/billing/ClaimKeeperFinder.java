@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *   <li>A <em>payer</em> is the insurer to which the claim is addressed, or one that has responded to it.
  * </ul>
  */
-public final class ClaimKeeperFinder {
+final class ClaimKeeperFinder {
     private static final String CLAIM = "Claim";
     private static final String ENCOUNTER = "Encounter";
 

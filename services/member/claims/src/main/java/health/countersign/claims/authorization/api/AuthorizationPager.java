@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * the rows are computed with the caller's access. Hidden authorizations therefore affect neither the length of the page
  * nor whether another page follows.
  */
-public final class AuthorizationPager {
+final class AuthorizationPager {
     private static final int BATCH_SIZE = 200;
 
     private final AuthorizationReport report;
