@@ -157,7 +157,7 @@ enum Defect {
             "ledger.EpochVerifierTest#laneZeroDecidesBetweenCompetingAmendments"),
     IGNORE_A_RESTRICTION(
             "Authors and reviewers do not compare a change's header with the patient's restrictions.",
-            "member.card.RestrictionCheck#ofHeader(Header)",
+            "member.reviewer.RestrictionCheck#ofHeader(Header)",
             DefectAdvice.ReturnsEmptyOptional.class,
             "member.restriction.SharingRestrictionTest#cardIsPausedUntilReplacementIsAdded"),
     SHARE_A_RESTRICTED_KEY(

@@ -32,7 +32,7 @@ class CanaryCoverageTest {
     @Test
     void everyTableOfEverySchemaHasAnEncoding() throws IOException {
         List<String> tables = new ArrayList<>();
-        for (String modules : List.of("../../common", "../../services")) {
+        for (String modules : List.of("../../common", "../../services", "../../services/member")) {
             try (Stream<Path> folders = Files.list(Path.of(modules))) {
                 for (File resources : folders.map(
                                 module -> module.resolve("src/main/resources").toFile())

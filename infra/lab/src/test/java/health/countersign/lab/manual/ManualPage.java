@@ -8,8 +8,7 @@ import org.apache.commons.io.function.Uncheck;
 
 /** A page of the manual. A code block that tests run is preceded by the comment {@code <!-- ci: name -->}. */
 enum ManualPage {
-    AMENDMENTS("docs/consortium/guide.md"),
-    FOUNDING("docs/consortium/guide.md"),
+    CONSORTIUM("docs/consortium/guide.md"),
     LEDGER_NODES("docs/ledger/guide.md"),
     KAFKA("infra/kafka/README.md");
 

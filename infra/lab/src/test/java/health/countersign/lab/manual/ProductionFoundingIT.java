@@ -1,7 +1,6 @@
 package health.countersign.lab.manual;
 
-import static health.countersign.lab.manual.ManualPage.AMENDMENTS;
-import static health.countersign.lab.manual.ManualPage.FOUNDING;
+import static health.countersign.lab.manual.ManualPage.CONSORTIUM;
 import static health.countersign.lab.manual.ManualPage.KAFKA;
 import static health.countersign.lab.manual.NodeOperator.TIMEOUT;
 import static health.countersign.lab.manual.NodeOperator.find;
@@ -74,7 +73,7 @@ class ProductionFoundingIT {
         kafkaOperator.run(KAFKA.block("kafka-topics"));
         nodes.forEach(NodeOperator::setUp);
         nodes.forEach(NodeOperator::awaitReady);
-        ward.run(FOUNDING.block("founding-open"));
+        ward.run(CONSORTIUM.block("founding-open"));
         startServices();
 
         assertThat(checkInstallation("First")).contains("signed by more than two thirds of 3 validators");
@@ -92,7 +91,7 @@ class ProductionFoundingIT {
 
     /** Submits a new patient, and verifies the ledger and a pack that has the changes of all patients so far. */
     private String checkInstallation(String family) {
-        String output = founders.get(0).replace("Example", family).run(FOUNDING.block("founding-check"));
+        String output = founders.get(0).replace("Example", family).run(CONSORTIUM.block("founding-check"));
         patients++;
         String verdict = output.substring(output.lastIndexOf(" valid blocks"));
         assertThat(verdict).endsWith("\nverified");
@@ -149,29 +148,30 @@ class ProductionFoundingIT {
                 .replace("--kafka ", "--port " + port + " --kafka ");
         founders.add(founder);
         nodes.add(new NodeOperator(founder, mongoDb.uri() + "/" + id));
-        founder.run(FOUNDING.block("founding-prepare"));
+        founder.run(CONSORTIUM.block("founding-prepare"));
         founder.send("data/" + id + ".member.json", founders.get(0), id + ".member.json");
         issueCertificates(founder, "member validator notification");
     }
 
     private void signAndFinish(OperatorMachine drafter) {
-        String draft = drafter.replace("--id valley", "--id valley --lanes 4").run(FOUNDING.block("founding-draft"));
+        String draft = drafter.replace("--id valley", "--id valley --lanes 4").run(CONSORTIUM.block("founding-draft"));
         assertThat(draft).contains("commits nothing while any node is down").doesNotContain("warning");
         founders.forEach(founder -> founder.set("FINGERPRINT", find(FINGERPRINT, draft)));
-        assertThat(drafter.run(FOUNDING.block("founding-review") + " || true")).contains(find(FINGERPRINT, draft));
+        assertThat(drafter.run(CONSORTIUM.block("founding-review") + " || true"))
+                .contains(find(FINGERPRINT, draft));
         for (int turn : List.of(0, 1, 2, 0, 1)) {
             OperatorMachine signer = founders.get(turn);
-            signer.run(FOUNDING.block("founding-sign"));
+            signer.run(CONSORTIUM.block("founding-sign"));
             founders.forEach(founder -> signer.send("data/founding.json", founder, "founding.json"));
         }
-        founders.forEach(founder -> founder.run(FOUNDING.block("founding-finish")));
+        founders.forEach(founder -> founder.run(CONSORTIUM.block("founding-finish")));
         brokers.forEach(broker -> broker.await(
                 "started", TIMEOUT, () -> broker.logTail(Integer.MAX_VALUE).contains("Kafka Server started")));
     }
 
     private void startServices() throws IOException {
         List<Runnable> readinessChecks = new ArrayList<>();
-        List<String> commands = FOUNDING.block("founding-run").lines().toList();
+        List<String> commands = CONSORTIUM.block("founding-run").lines().toList();
         for (OperatorMachine founder : founders) {
             useFreeManagementPort(founder, "notification");
             for (int i = 0; i < commands.size(); i++) {
@@ -207,10 +207,10 @@ class ProductionFoundingIT {
     private static void agree(String draft, List<OperatorMachine> signers, int version) {
         String fingerprint = find(FINGERPRINT, draft);
         signers.forEach(signer -> signer.set("FINGERPRINT", fingerprint));
-        signers.get(0).run(AMENDMENTS.block("agree-first"));
+        signers.get(0).run(CONSORTIUM.block("agree-first"));
         for (OperatorMachine signer : signers.subList(1, signers.size())) {
             awaitConsortiumStatus(signer, fingerprint);
-            signer.run(AMENDMENTS.block("agree"));
+            signer.run(CONSORTIUM.block("agree"));
         }
         awaitConsortiumStatus(signers.get(0), "All lanes are at version " + version);
     }
