@@ -33,6 +33,7 @@ final class HapiValidator {
     private final FhirValidator validator;
 
     private HapiValidator() {
+        XmlParserLimits.raise();
         ManagedWebAccess.setAccessPolicy(WebAccessPolicy.PROHIBITED);
         FhirContext context = FhirContext.forR4Cached();
         FhirInstanceValidator rules = new FhirInstanceValidator(new ValidationSupportChain(

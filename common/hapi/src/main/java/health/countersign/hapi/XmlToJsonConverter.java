@@ -40,6 +40,7 @@ public final class XmlToJsonConverter {
 
     /** Returns the resource as UTF-8 JSON. */
     public static byte[] toJson(String xml) throws MalformedXmlException {
+        XmlParserLimits.raise();
         FhirContext context = FhirContext.forR4Cached();
         IParser writer = lossless(context.newJsonParser()).setStripVersionsFromReferences(false);
         try {

@@ -16,6 +16,7 @@ class StructureTableGeneratorTest {
 
     @Test
     void tableMatchesHl7Definitions() throws IOException {
+        XmlParserLimits.raise(); // HAPI keeps its first XML parser factory for all tests in this JVM
         String lines =
                 new StructureTableGenerator(new DefaultProfileValidationSupport(FhirContext.forR4Cached())).lines();
 

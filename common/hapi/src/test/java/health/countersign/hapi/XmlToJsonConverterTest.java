@@ -23,6 +23,14 @@ class XmlToJsonConverterTest {
     }
 
     @Test
+    void acceptsManyEscapedCharacters() throws Exception {
+        String name = "<name><text value='" + "&lt;".repeat(1_000) + "'/></name>";
+
+        assertThat(json("<Patient xmlns='http://hl7.org/fhir'>" + name.repeat(150) + "</Patient>"))
+                .hasSizeGreaterThan(150_000);
+    }
+
+    @Test
     void bundleEntriesKeepIdsAndFullUrls() throws Exception {
         String json = json("<Bundle xmlns='http://hl7.org/fhir'><type value='collection'/><entry>"
                 + "<fullUrl value='urn:uuid:4a1b5a3e-0f2f-4a86-9e0a-6a0f6c1b2d3e'/><resource><Patient>"

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.parsers.SAXParser;
 import javax.xml.parsers.SAXParserFactory;
 import org.xml.sax.Attributes;
 import org.xml.sax.InputSource;
@@ -24,6 +25,7 @@ final class CdaParser extends DefaultHandler {
     static final int MAX_DEPTH = 100;
     static final int MAX_ELEMENTS = 500_000;
 
+    private static final int MAX_ATTRIBUTES = 10_000;
     private static final String NAMESPACE = "urn:hl7-org:v3";
     private static final Set<String> INLINE = Set.of("content", "sub", "sup", "linkHtml");
     private static final Set<String> BLOCKS = Set.of("paragraph", "item", "tr", "br", "caption");
@@ -58,11 +60,7 @@ final class CdaParser extends DefaultHandler {
         require(bytes.length <= MAX_BYTES, MAX_BYTES, "bytes");
         CdaParser parser = new CdaParser();
         try {
-            SAXParserFactory factory = SAXParserFactory.newDefaultInstance();
-            factory.setNamespaceAware(true);
-            factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            factory.newSAXParser().parse(new InputSource(new StringReader(XmlDecoder.decode(bytes))), parser);
+            newSaxParser().parse(new InputSource(new StringReader(XmlDecoder.decode(bytes))), parser);
         } catch (SAXParseException invalid) {
             throw new InvalidDocumentException(
                     String.valueOf(invalid.getMessage()).contains("disallow-doctype-decl")
@@ -74,6 +72,23 @@ final class CdaParser extends DefaultHandler {
             throw new IllegalStateException("the XML parser failed", failure);
         }
         return new Document(parser.root, parser.elementsById);
+    }
+
+    /**
+     * Creates a parser whose limits do not depend on the Java installation. Java's defaults would reject a valid
+     * document with over 100,000 escaped characters, and would report a deep document as not well-formed.
+     */
+    private static SAXParser newSaxParser() throws ParserConfigurationException, SAXException {
+        SAXParserFactory factory = SAXParserFactory.newDefaultInstance();
+        factory.setNamespaceAware(true);
+        factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+        factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+        SAXParser parser = factory.newSAXParser();
+        parser.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH + 1);
+        parser.setProperty("jdk.xml.elementAttributeLimit", MAX_ATTRIBUTES);
+        parser.setProperty("jdk.xml.maxGeneralEntitySizeLimit", MAX_BYTES);
+        parser.setProperty("jdk.xml.totalEntitySizeLimit", MAX_BYTES);
+        return parser;
     }
 
     @Override

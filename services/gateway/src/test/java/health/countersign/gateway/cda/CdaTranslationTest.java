@@ -100,6 +100,12 @@ class CdaTranslationTest {
     }
 
     @Test
+    void acceptsManyEscapedCharacters() {
+        String xml = document("", "<text>" + "&lt;".repeat(150_000) + "</text>");
+        assertThat(CdaParser.parse(xml.getBytes(UTF_8)).root().exists()).isTrue();
+    }
+
+    @Test
     void namesTheReasonForRejection() {
         Map.of(
                         "<!DOCTYPE a [<!ENTITY b 'c'>]>" + PLAIN,
