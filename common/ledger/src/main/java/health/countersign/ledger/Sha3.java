@@ -1,18 +1,19 @@
 package health.countersign.ledger;
 
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import org.bouncycastle.jcajce.provider.digest.SHA3;
 
-/**
- * SHA3-256 (FIPS 202), the ledger's hash function. It uses Bouncy Castle, because Java 17's implementation takes over
- * 50% longer.
- */
+/** SHA3-256 (FIPS 202), the ledger's hash function. */
 final class Sha3 {
     private Sha3() {}
 
     static MessageDigest digest() {
-        return new SHA3.Digest256();
+        try {
+            return MessageDigest.getInstance("SHA3-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java installation does not provide SHA3-256", e);
+        }
     }
 
     static String hex(byte[]... parts) {

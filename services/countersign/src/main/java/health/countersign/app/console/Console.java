@@ -1,7 +1,6 @@
 package health.countersign.app.console;
 
 import java.io.PrintWriter;
-import java.lang.reflect.Method;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -113,19 +112,10 @@ public final class Console {
                 : new RateProgress(progress(task, total), unit, total, System::nanoTime);
     }
 
-    // The SystemConsoleNull warning is suppressed because the null check is needed: System.console() can return null on
-    // JDK 17 to 21.
+    // On Java 25, System.console() returns null without a terminal, although Error Prone assumes that it never does.
     @SuppressWarnings("SystemConsoleNull")
     private static boolean onTerminal() {
         java.io.Console console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try { // since Java 22 there is always a console, and isTerminal() reports whether it is a terminal
-            Method isTerminal = java.io.Console.class.getMethod("isTerminal");
-            return (boolean) isTerminal.invoke(console);
-        } catch (ReflectiveOperationException before22) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 }

@@ -71,7 +71,7 @@ public final class AttachmentCopier implements AutoCloseable {
         }
     }
 
-    /** Returns whether the bytes are intact. Java 17 can truncate an HTTP download without reporting an error. */
+    /** Returns whether the bytes are intact. A store can return a truncated or altered file without an error. */
     private boolean download(Digest name, FileChannel scratch) throws IOException {
         Sha256Accumulator hash = new Sha256Accumulator();
         try (InputStream in = hash.wrap(store.read(name))) {

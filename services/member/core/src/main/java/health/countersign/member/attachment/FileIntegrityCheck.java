@@ -17,8 +17,8 @@ final class FileIntegrityCheck {
 
     /**
      * Verifies a stored attachment file by hashing and decrypting it. The file is read only once, so that both checks
-     * see the same bytes. A second read could return different bytes, because Java 17 can silently truncate an HTTP
-     * download.
+     * see the same bytes. A second read could return different bytes, because a store can truncate or alter a file
+     * without reporting an error.
      *
      * <p>If verification fails, the result is one of these:
      *

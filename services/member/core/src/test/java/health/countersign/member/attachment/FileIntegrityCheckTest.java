@@ -110,8 +110,7 @@ class FileIntegrityCheckTest {
 
     /**
      * Runs the integrity check. Like the production code, it treats an I/O error as a reason to download the file
-     * again. This makes the result independent of the Java version: on a truncated response, Java 17 just ends the
-     * stream, but newer versions throw an exception.
+     * again. A truncated response causes such an error.
      */
     private State checkAsTheHandlerDoes() {
         try {
