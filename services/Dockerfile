@@ -20,7 +20,7 @@ FROM $BASE AS program
 RUN mkdir -p /var/lib/countersign && chown 10001:10001 /var/lib/countersign
 COPY --from=libraries /all/ /opt/countersign/lib/
 COPY --from=libraries /ours/ /opt/countersign/
-COPY image/countersign image/has-java-25 image/ready /opt/countersign/bin/
+COPY image/countersign image/ready /opt/countersign/bin/
 
 # Only the caches leave this stage. It copies the parent of 'lab', because COPY fails on a missing directory.
 FROM program AS training

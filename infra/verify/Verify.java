@@ -44,7 +44,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Verifies a Countersign pack: {@code java Verify.java [--require-commit] PACK [CONSORTIUM]}. It needs only JDK 17 or
+ * Verifies a Countersign pack: {@code java Verify.java [--require-commit] PACK [CONSORTIUM]}. It needs only JDK 25 or
  * newer, and was written from docs/proof/reference.md, docs/reference/protocol.md and docs/ledger/reference.md
  * without using any Countersign code. The source is ordered top-down, from the overall report to low-level code for
  * signatures and JSON.

@@ -4,20 +4,24 @@
 say() { printf 'countersign: %s\n' "$*" >&2; }
 die() { say "$@"; exit 70; }
 
+# Libraries load native code and use sun.misc.Unsafe. Without these options the JVM warns, and Netty avoids Unsafe.
+# A class data archive must be created with the same options, which JavaCommandBuilder also gives to child JVMs.
+library_access=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+
 # Sets java and its version, or names what to install: a JRE, or where the program is built, a JDK.
 find_java() { # JRE|JDK
     local properties release
     if [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/java" ]; then
         java="$JAVA_HOME/bin/java"
     else
-        java=$(command -v java) || die "no Java found: install a $1, 17 or newer, or set JAVA_HOME"
+        java=$(command -v java) || die "no Java found: install a $1, 25 or newer, or set JAVA_HOME"
     fi
     # A macOS without Java has a program of this name that only fails.
     properties=$("$java" -XshowSettings:properties -version 2>&1) || true
     release=$(sed -n 's/^ *java\.specification\.version = //p' <<<"$properties")
     version=$(sed -n 's/^ *java\.vm\.version = //p' <<<"$properties")
-    [ "${release%%.*}" -ge 17 ] 2>/dev/null ||
-        die "needs a $1, 17 or newer, but $java is Java ${release:-of unknown version}"
+    [ "${release%%.*}" -ge 25 ] 2>/dev/null ||
+        die "needs a $1, 25 or newer, but $java is Java ${release:-of unknown version}"
 }
 
 # Sets ready to the option for the JVM's archive of classes that are ready for use, which saves a third of a start's work.
@@ -50,7 +54,7 @@ make_ready_classes() { # jar classes.gz archive
     bash -c 'echo "$PPID"' >"$work/pid"
     gzip -dc "$2" >"$work/list"
     # A JVM that crashes leaves its traces where it runs.
-    (cd "$work" && JAVA_TOOL_OPTIONS='' nice -n 19 "$java" -XX:TieredStopAtLevel=1 -Xshare:dump \
+    (cd "$work" && JAVA_TOOL_OPTIONS='' nice -n 19 "$java" "${library_access[@]}" -XX:TieredStopAtLevel=1 -Xshare:dump \
         -XX:SharedClassListFile=list -XX:SharedArchiveFile=archive -jar "$1") && mv "$work/archive" "$3"
     rm -rf "$work"
 }
@@ -84,6 +88,6 @@ start() { # jar classes.gz commit arguments...
     use_ready_classes "$jar" "$classes" "$command"
     # A JVM that is out of memory cannot be trusted with anything any more: it ends, as in the image.
     # shellcheck disable=SC2086 # JAVA_OPTS holds several words
-    exec "$java" ${quick[@]+"${quick[@]}"} ${ready[@]+"${ready[@]}"} -XX:+ExitOnOutOfMemoryError \
-        "-Dcountersign.command=$0" "-Dcountersign.commit=$commit" ${JAVA_OPTS:-} -jar "$jar" "$@"
+    exec "$java" "${library_access[@]}" ${quick[@]+"${quick[@]}"} ${ready[@]+"${ready[@]}"} \
+        -XX:+ExitOnOutOfMemoryError "-Dcountersign.command=$0" "-Dcountersign.commit=$commit" ${JAVA_OPTS:-} -jar "$jar" "$@"
 }

@@ -33,7 +33,7 @@ record ClientExampleProject(Path directory) {
               <artifactId>partner</artifactId>
               <version>1</version>
               <properties>
-                <maven.compiler.release>17</maven.compiler.release>
+                <maven.compiler.release>25</maven.compiler.release>
               </properties>
             %s
             </project>
@@ -138,6 +138,8 @@ record ClientExampleProject(Path directory) {
     String run(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-cp",
                 directory.resolve("target/classes") + File.pathSeparator + classPath(),
                 "Example"));

@@ -25,50 +25,41 @@ class ImageEntryPointTest {
     @BeforeEach
     void install() throws IOException {
         Path bin = Files.createDirectory(home.resolve("bin"));
-        for (String script : List.of("countersign", "has-java-25")) {
-            Files.copy(Path.of("../../services/image", script), bin.resolve(script));
-        }
+        Files.copy(Path.of("../../services/image/countersign"), bin.resolve("countersign"));
         Files.createFile(Files.createDirectory(home.resolve("cache")).resolve("medical.aot"));
         Path java = Files.writeString(bin.resolve("java"), """
                 #!/bin/sh
-                [ "$1" != -fullversion ] || echo "openjdk full version \\"$VERSION\\"" >&2
                 printf '%s\\n' "$@"
                 """);
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test
-    void java25UsesTheCacheOfItsServiceWithoutMachineCode() throws Exception {
-        assertThat(arguments("25+36", "medical", "-Da=b"))
+    void usesTheCacheOfItsServiceWithoutMachineCode() throws Exception {
+        assertThat(arguments("medical", "-Da=b"))
                 .contains("-XX:AOTCache=" + home.toRealPath().resolve("cache/medical.aot"), "-XX:-AOTAdapterCaching")
                 .contains("-XX:+UseCompactObjectHeaders", "--sun-misc-unsafe-memory-access=allow", SILENT_CACHE)
                 .containsSequence("-Da=b", "-jar")
                 .endsWith("run", "medical");
     }
 
-    @Test
-    void java17GetsNoOptionsOfJava25() throws Exception {
-        assertThat(arguments("17.0.25+6", "medical", ""))
-                .noneMatch(option -> option.matches("(?i)-.*(aot|compact|unsafe).*"));
-    }
-
     @ParameterizedTest
     @CsvSource({"gateway, ''", "medical, -Xshare:off", "medical, -XX:SharedArchiveFile=own.jsa"})
     void omitsMissingOrConflictingCache(String service, String options) throws Exception {
-        assertThat(arguments("25.0.3+9", service, options)).noneMatch(option -> option.startsWith("-XX:AOTCache"));
+        assertThat(arguments(service, options)).noneMatch(option -> option.startsWith("-XX:AOTCache"));
     }
 
     @Test
     void explainsUnusableCacheOnRequest() throws Exception {
-        assertThat(arguments("25.0.3+9", "medical", "-XX:AOTMode=on")).doesNotContain(SILENT_CACHE);
+        assertThat(arguments("medical", "-XX:AOTMode=on")).doesNotContain(SILENT_CACHE);
     }
 
-    private List<String> arguments(String version, String service, String options) throws Exception {
+    private List<String> arguments(String service, String options) throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(home.resolve("bin/countersign").toString()).redirectErrorStream(true);
         builder.environment().clear();
         builder.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
-        builder.environment().putAll(Map.of("VERSION", version, "SERVICE", service, "JAVA_OPTS", options));
+        builder.environment().putAll(Map.of("SERVICE", service, "JAVA_OPTS", options));
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isZero();

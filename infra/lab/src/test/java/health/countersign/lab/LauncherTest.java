@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LauncherTest {
     private static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
+    private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
 
     @TempDir
     private Path directory;
@@ -56,22 +57,29 @@ class LauncherTest {
     void aMissingJavaIsNamed() throws Exception {
         assertThat(run(launcher, Map.of(), "demo"))
                 .isEqualTo(new ProcessResult(
-                        70, List.of("countersign: no Java found: install a JRE, 17 or newer, or set JAVA_HOME")));
+                        70, List.of("countersign: no Java found: install a JRE, 25 or newer, or set JAVA_HOME")));
     }
 
     @Test
     void aJavaThatIsTooOldIsNamedWithItsVersion() throws Exception {
-        Path java = fakeJava(tools, "1.8");
+        Path java = fakeJava(tools, "24");
 
         assertThat(run(launcher, Map.of(), "demo"))
                 .isEqualTo(new ProcessResult(
-                        70, List.of("countersign: needs a JRE, 17 or newer, but " + java + " is Java 1.8")));
+                        70, List.of("countersign: needs a JRE, 25 or newer, but " + java + " is Java 24")));
+    }
+
+    @Test
+    void rejectsTheVersionFormatOfJava8() throws Exception {
+        fakeJava(tools, "1.8");
+
+        assertThat(run(launcher, Map.of(), "demo").exit()).isEqualTo(70);
     }
 
     @Test
     void prefersJavaHome() throws Exception {
         fakeJava(tools, "11");
-        fakeJava(Files.createDirectories(directory.resolve("jdk/bin")), "21");
+        fakeJava(Files.createDirectories(directory.resolve("jdk/bin")), "26");
 
         assertThat(run(launcher, Map.of("JAVA_HOME", directory.resolve("jdk").toString()), "demo")
                         .exit())
@@ -80,7 +88,7 @@ class LauncherTest {
 
     @Test
     void worksThroughSymbolicLink() throws Exception {
-        fakeJava(tools, "17");
+        fakeJava(tools, "25");
         Path link = Files.createSymbolicLink(directory.resolve("link"), launcher);
 
         assertThat(run(link, Map.of(), "card", "two words").lines())
@@ -90,7 +98,7 @@ class LauncherTest {
 
     @Test
     void shortLivedCommandsUseOnlyC1() throws Exception {
-        fakeJava(tools, "17");
+        fakeJava(tools, "25");
 
         assertThat(run(launcher, Map.of(), "--verbose", "demo").lines()).contains(C1_ONLY);
         assertThat(run(launcher, Map.of(), "demo", "--input", "patients").lines())
@@ -101,23 +109,25 @@ class LauncherTest {
 
     @Test
     void javaOptsReplaceDefaultOptions() throws Exception {
-        fakeJava(tools, "17");
+        fakeJava(tools, "25");
 
         assertThat(run(launcher, Map.of("JAVA_OPTS", "-Xmx1g -Da=b"), "demo").lines())
                 .contains("-Xmx1g", "-Da=b", "-XX:+ExitOnOutOfMemoryError")
+                .contains(NATIVE_ACCESS, "--sun-misc-unsafe-memory-access=allow")
                 .doesNotContain(C1_ONLY);
     }
 
     @Test
     void upCreatesClassArchiveForLaterStarts() throws Exception {
-        fakeJava(tools, "17");
+        fakeJava(tools, "25");
         writeClassList();
-        Path archive = home.resolve("classes-17.jsa");
+        Path archive = home.resolve("classes-25.jsa");
 
         assertThat(run(launcher, Map.of(), "demo").exit()).isZero();
         assertThat(archive).doesNotExist();
         assertThat(run(launcher, Map.of(), "up").exit()).isZero();
         eventually(() -> assertThat(archive).exists());
+        assertThat(archive).content().contains(NATIVE_ACCESS);
 
         assertThat(run(launcher, Map.of(), "demo").lines()).contains("-XX:SharedArchiveFile=" + archive);
         eventually(() -> assertThat(home).isDirectoryNotContaining("glob:**/classes.*"));
@@ -128,7 +138,7 @@ class LauncherTest {
         Path fifo = directory.resolve("turn");
         assertThat(new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor())
                 .isZero();
-        fakeJava(tools, "17", "echo >>'%1$s.begun'; read -r word <'%1$s'".formatted(fifo));
+        fakeJava(tools, "25", "echo >>'%1$s.begun'; read -r word <'%1$s'".formatted(fifo));
         writeClassList();
         Path started = directory.resolve("turn.begun");
 
@@ -137,7 +147,7 @@ class LauncherTest {
         run(launcher, Map.of(), "up");
         Files.writeString(fifo, "go on\n");
 
-        eventually(() -> assertThat(home.resolve("classes-17.jsa")).exists());
+        eventually(() -> assertThat(home.resolve("classes-25.jsa")).exists());
         assertThat(started).hasContent("\n");
     }
 

@@ -10,12 +10,21 @@ import java.util.stream.Collectors;
 
 /** Builds commands that run a class from this JVM's class path with the same Java installation. */
 public final class JavaCommandBuilder {
+    /**
+     * The JVM options that let libraries load native code and use {@code sun.misc.Unsafe}. Without them, the JVM prints
+     * warnings and Netty avoids Unsafe. A class data archive fits only if it was created with the same options, so the
+     * launcher's {@code launch.sh} has them too.
+     */
+    private static final List<String> LIBRARY_ACCESS_OPTIONS =
+            List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+
     private JavaCommandBuilder() {}
 
     /** Returns the command that runs a main class in a separate JVM. */
     public static List<String> command(String mainClass, List<String> jvmOptions, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(LIBRARY_ACCESS_OPTIONS);
         command.addAll(sharedArchiveOptions());
         command.addAll(jvmOptions);
         command.add("-cp");

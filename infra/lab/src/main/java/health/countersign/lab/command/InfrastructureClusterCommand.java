@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
             "The cluster is the infrastructure that the organizations share: Kafka brokers, BigchainDB"
                     + " nodes with Tendermint, and a PostgreSQL server for the organizations' databases."
                     + " The processes keep running after the command exits.",
-            "The cluster requires Python 3.10 or 3.11 with venv, Go 1.21 or newer, and the PostgreSQL"
+            "The cluster requires Python 3.10 or 3.11 with venv, Go 1.27 or newer, and the PostgreSQL"
                     + " server (unless --no-postgres is given)."
         },
         footer = {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Installs BigchainDB and Tendermint for a production ledger node.",
             "The command builds both from published packages and applies Countersign's patches. It requires"
-                    + " Python 3.10 or 3.11 with venv, and Go 1.21 or newer. To upgrade, run it again."
+                    + " Python 3.10 or 3.11 with venv, and Go 1.27 or newer. To upgrade, run it again."
         },
         footer = "  countersign cluster install-node /opt/bigchaindb",
         exitCodeList = {

@@ -59,6 +59,8 @@ final class EarlierRelease implements AutoCloseable {
         return CommandRunner.run(
                 directory,
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 tree.resolve("infra/lab/target/quick/lib") + File.separator + "*",

@@ -55,7 +55,7 @@ public record IndependentVerifier(Method run) {
                         "-Xlint:all",
                         "-Werror",
                         "--release",
-                        "17",
+                        "25",
                         "-proc:none",
                         "-cp",
                         directory.toString(),
