@@ -16,7 +16,7 @@ jobs:
     outputs:
       shards: ${{ steps.list.outputs.shards }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       # The empty name stands for the checks of every commit, which run again here and may not need a retry.
@@ -37,7 +37,7 @@ jobs:
       FAIL_ON_RETRY: "true"
     steps:
       # The upgrade tests build the previous release from the history.
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
@@ -55,12 +55,12 @@ jobs:
         env:
           TMPDIR: ${{ runner.temp }}
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ matrix.shard || 'commit-checks' }}
           path: ${{ runner.temp }}/tmp.*/countersign/**/target/*-reports
       - if: matrix.shard == 'coverage'
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: coverage
           path: target/coverage
