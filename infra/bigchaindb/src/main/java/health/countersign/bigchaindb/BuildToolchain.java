@@ -15,16 +15,16 @@ import java.util.stream.Stream;
  *
  * @param python a CPython executable; its version must be one that the dependency lock file supports
  * @param pythonVersion the Python version, such as {@code 3.11.2}
- * @param go a Go executable of version 1.21 or newer
+ * @param go a Go executable of version 1.27 or newer
  */
 record BuildToolchain(Path python, String pythonVersion, Path go) {
     private static final String PYTHON_MISSING = "a BigchainDB node needs Python 3.10 or 3.11 with its venv module "
             + "(Debian 12: apt-get install python3 python3-venv)";
-    private static final String GO_MISSING = "a BigchainDB node needs Go 1.21 or newer to build Tendermint "
-            + "(https://go.dev/dl, or a package named golang)";
+    private static final String GO_MISSING =
+            "a BigchainDB node needs Go 1.27 or newer to build Tendermint (https://go.dev/dl)";
     private static final Pattern PYTHON_VERSION = Pattern.compile("3\\.1[01]\\.\\d+");
     private static final Pattern GO_VERSION = Pattern.compile("go1\\.(\\d+)");
-    private static final int MIN_GO_MINOR = 21;
+    private static final int MIN_GO_MINOR = 27;
     private static final Path WORKING_DIRECTORY = Path.of("").toAbsolutePath();
 
     /**
