@@ -1,10 +1,8 @@
 // What Medplum's client makes of a server. Arguments: its address, a token, a patient with 40 observations.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import { MedplumClient } from '@medplum/core';
 import { admission, assertAdmitted } from './admission.js';
-
-globalThis.WebSocket ??= class {}; // older versions of Node have none, and nothing here needs one
-const { MedplumClient } = await import('@medplum/core');
 
 const [baseUrl, accessToken, patient] = process.argv.slice(2);
 const client = new MedplumClient({ baseUrl, fhirUrlPath: '', cacheTime: 0, accessToken });

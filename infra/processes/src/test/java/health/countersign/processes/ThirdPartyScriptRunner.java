@@ -26,9 +26,9 @@ import org.apache.commons.io.function.Uncheck;
  */
 public record ThirdPartyScriptRunner(Path interpreter, Path packages, Path scripts) {
     private static final Path CACHE = Path.of(System.getProperty("user.home"), ".cache", "countersign");
-    private static final String NODE = "clients in JavaScript need Node 20 or newer with npm (https://nodejs.org)";
-    private static final String PYTHON = "clients in Python need Python 3.10 or newer with its venv module "
-            + "(Debian 12: apt-get install python3 python3-venv)";
+    private static final String NODE = "clients in JavaScript need Node 26 or newer with npm (https://nodejs.org)";
+    private static final String PYTHON =
+            "clients in Python need Python 3.15 or newer with its venv module (https://www.python.org/downloads)";
 
     /** Returns a script runner with the JavaScript clients from npm. */
     public static ThirdPartyScriptRunner javascript() {
@@ -40,7 +40,7 @@ public record ThirdPartyScriptRunner(Path interpreter, Path packages, Path scrip
         Path node = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("node", NODE));
         Path npm = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("npm", NODE));
         requireSuccess(
-                List.of(node.toString(), "-e", "process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)"), NODE);
+                List.of(node.toString(), "-e", "process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)"), NODE);
         Path scripts = scripts(folder);
         // Skip the npm packages that only React Native needs. They make up 90% of the installation.
         String flags = "--omit=optional --legacy-peer-deps --ignore-scripts --no-audit --no-fund";
@@ -59,7 +59,7 @@ public record ThirdPartyScriptRunner(Path interpreter, Path packages, Path scrip
     static ThirdPartyScriptRunner python(Path scripts) {
         Path python = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("python3", PYTHON));
         requireSuccess(
-                List.of(python.toString(), "-c", "import ensurepip, sys, venv; assert sys.version_info >= (3, 10)"),
+                List.of(python.toString(), "-c", "import ensurepip, sys, venv; assert sys.version_info >= (3, 15)"),
                 PYTHON);
         List<List<String>> install = List.of(
                 List.of(python.toString(), "-m", "venv", "--clear", "venv"),

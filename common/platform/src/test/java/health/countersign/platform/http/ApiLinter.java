@@ -11,6 +11,8 @@ import java.nio.file.Path;
 
 /** Runs Spectral, an OpenAPI linter that npm downloads. */
 public final class ApiLinter {
+    private static final String INSTALL_HINT = "Node 26 or newer with npm (https://nodejs.org)";
+
     private ApiLinter() {}
 
     /**
@@ -19,7 +21,7 @@ public final class ApiLinter {
      * @param directory an empty working directory
      */
     public static void assertValid(JsonNode document, Path directory) throws IOException {
-        Path npx = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("npx", "apt-get install npm"));
+        Path npx = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("npx", INSTALL_HINT));
         Files.writeString(directory.resolve("openapi.json"), document.toPrettyString());
         try (InputStream rules = ApiLinter.class.getResourceAsStream("spectral.yaml")) {
             Files.copy(rules, directory.resolve("spectral.yaml"));
@@ -28,7 +30,7 @@ public final class ApiLinter {
                 directory,
                 npx.toString(),
                 "--yes",
-                "@stoplight/spectral-cli@6.16.3",
+                "@stoplight/spectral-cli@6.17.1",
                 "lint",
                 "openapi.json",
                 "--ruleset=spectral.yaml",

@@ -54,7 +54,7 @@ public record NodeJsModuleRunner(Path directory) {
      */
     public String run(String script, List<String> arguments) {
         Path node = TestPrerequisiteCheck.require(
-                () -> ExecutableLocator.require("node", "Node 20 or newer (https://nodejs.org)"));
+                () -> ExecutableLocator.require("node", "Node 26 or newer (https://nodejs.org)"));
         List<String> command = new ArrayList<>(List.of(node.toString(), script));
         command.addAll(arguments);
         return CommandRunner.run(directory, Map.of(), command, "");
