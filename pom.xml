@@ -64,14 +64,17 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <java.lint>-Xlint:all,-processing,-serial,-classfile,-path</java.lint>
+    <java.lint>-Xlint:all,-processing,-serial,-classfile,-path,-this-escape</java.lint>
     <!-- The heap and the metaspace of test JVMs start large, because each step of growth costs a full collection. -->
     <test.heap>-Xms1g -Xmx1g</test.heap>
-    <test.jvm>${test.heap} -XX:MetaspaceSize=256m -XX:+UseSerialGC ${test.jit}</test.jvm>
+    <test.jvm>${test.heap} -XX:MetaspaceSize=256m -XX:+UseSerialGC ${test.jit} ${test.access}</test.jvm>
+    <!-- Libraries load native code and use sun.misc.Unsafe, about which the JVM would warn. -->
+    <test.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.access>
     <!--
       Most test JVMs are too short-lived to benefit from the optimizing JIT compiler. A module whose campaigns keep a
       JVM busy for minutes sets "test.jit" to "test.jit.busy", in which the profile "campaigns" enables that compiler.
@@ -104,73 +107,72 @@
     </junit.parameters>
 
     <accp.version>2.5.0</accp.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <axe-core.version>4.11.3</axe-core.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <bigchaindb-driver.version>1.2</bigchaindb-driver.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <byte-buddy.version>1.18.3</byte-buddy.version>
-    <caffeine.version>3.2.0</caffeine.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
-    <commonmark.version>0.21.0</commonmark.version>
-    <commons-codec.version>1.18.0</commons-codec.version>
-    <commons-io.version>2.17.0</commons-io.version>
-    <commons-lang3.version>3.18.0</commons-lang3.version>
-    <commons-text.version>1.10.0</commons-text.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
+    <caffeine.version>3.3.1</caffeine.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
+    <commonmark.version>0.33.0</commonmark.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <cryptoconditions.version>1.0</cryptoconditions.version>
     <eddsa.version>0.3.0</eddsa.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <fhir-test-cases.version>1.7.0</fhir-test-cases.version>
-    <flyway.version>11.20.0</flyway.version>
-    <google-http-client.version>1.47.1</google-http-client.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <fhir-test-cases.version>1.8.6</fhir-test-cases.version>
+    <flyway.version>13.15.0</flyway.version>
+    <google-http-client.version>2.2.1</google-http-client.version>
     <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
     <hapi-fhir.version>9.0.0</hapi-fhir.version>
-    <!-- The latest version of this HAPI module on Maven Central. -->
-    <hapi-cds-hooks.version>8.12.0</hapi-cds-hooks.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <helm-java.version>0.0.21</helm-java.version>
     <hikaricp.version>7.1.0</hikaricp.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
     <jagged.version>1.0.0</jagged.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <japicmp.version>1.1.0</japicmp.version>
     <js-sha256.version>0.11.1</js-sha256.version>
     <js-sha3.version>0.3.1</js-sha3.version>
-    <junit.version>5.14.4</junit.version>
-    <awssdk.version>2.59.7</awssdk.version>
-    <kafka.version>4.3.1</kafka.version>
-    <kubernetes-client.version>24.0.0</kubernetes-client.version>
+    <junit.version>6.1.3</junit.version>
+    <awssdk.version>2.61.10</awssdk.version>
+    <kafka.version>4.4.0</kafka.version>
+    <kubernetes-client.version>27.0.1</kubernetes-client.version>
     <log4j.version>2.26.1</log4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <lz4-java.version>1.17.1</lz4-java.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <mongo-java-server.version>1.47.0</mongo-java-server.version>
     <netty.version>4.2.22.Final</netty.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <okhttp.version>4.12.0</okhttp.version>
-    <opentelemetry.version>1.62.0</opentelemetry.version>
-    <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
-    <palantir-java-format.version>2.91.0</palantir-java-format.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
+    <okhttp.version>5.5.1</okhttp.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
-    <playwright.version>1.62.0</playwright.version>
-    <postgresql.version>42.7.14</postgresql.version>
+    <playwright.version>1.66.1</playwright.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <progressbar.version>0.10.2</progressbar.version>
-    <pdfjs.version>5.4.624</pdfjs.version>
+    <pdfjs.version>6.0.227</pdfjs.version>
     <qr-creator.version>1.0.0</qr-creator.version>
+    <!-- The version that Kafka Streams is built with. -->
     <rocksdb.version>10.1.3</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <staedi.version>1.26.0</staedi.version>
-    <swagger-ui.version>5.35.1</swagger-ui.version>
+    <swagger-ui.version>5.36.0</swagger-ui.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <uplot.version>1.6.30</uplot.version>
-    <vertx.version>5.2.3</vertx.version>
+    <vertx.version>5.2.4</vertx.version>
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
-    <zxing.version>3.5.3</zxing.version>
+    <zxing.version>3.6.0</zxing.version>
   </properties>
 
   <dependencyManagement>
@@ -800,7 +802,7 @@
         <dependency>
           <groupId>ca.uhn.hapi.fhir</groupId>
           <artifactId>hapi-fhir-server-cds-hooks</artifactId>
-          <version>${hapi-cds-hooks.version}</version>
+          <version>${hapi-fhir.version}</version>
           <exclusions>
             <exclusion>
               <groupId>*</groupId>
@@ -1015,7 +1017,7 @@
       <dependency>
         <groupId>com.code-intelligence</groupId>
         <artifactId>jazzer-junit</artifactId>
-        <version>0.24.0</version>
+        <version>0.30.0</version>
         <scope>test</scope>
       </dependency>
     </dependencies>
@@ -1050,7 +1052,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -1065,7 +1067,7 @@
             <dependency>
               <groupId>org.codehaus.plexus</groupId>
               <artifactId>plexus-compiler-javac-errorprone</artifactId>
-              <version>2.15.0</version>
+              <version>2.16.2</version>
             </dependency>
             <dependency>
               <groupId>com.google.errorprone</groupId>
@@ -1077,7 +1079,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <forkCount>${test.forks}</forkCount>
@@ -1094,7 +1096,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <properties>
@@ -1127,7 +1129,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
           <configuration>
             <skipIfEmpty>true</skipIfEmpty>
             <archive>
@@ -1140,22 +1142,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>what-the-build-stands-on</id>
@@ -1165,10 +1167,10 @@
               <configuration>
                 <rules>
                   <requireJavaVersion>
-                    <version>[17,)</version>
+                    <version>[25,)</version>
                   </requireJavaVersion>
                   <requireMavenVersion>
-                    <version>[3.8,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
                   <banDuplicatePomDependencyVersions/>
                   <bannedDependencies>
@@ -1190,7 +1192,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -1221,7 +1223,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -1242,7 +1244,7 @@
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
           <executions>
             <execution>
               <id>libraries</id>
@@ -1397,7 +1399,7 @@
             <plugin>
               <groupId>io.github.git-commit-id</groupId>
               <artifactId>git-commit-id-maven-plugin</artifactId>
-              <version>9.2.0</version>
+              <version>10.1.1</version>
               <configuration>
                 <dotGitDirectory>${maven.multiModuleProjectDirectory}/.git</dotGitDirectory>
                 <failOnNoGitDirectory>false</failOnNoGitDirectory>
@@ -1441,16 +1443,6 @@
           </plugins>
         </pluginManagement>
       </build>
-    </profile>
-    <profile>
-      <!-- Disables a warning that JDK 17 does not have. -->
-      <id>newer-jdk</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <java.lint>-Xlint:all,-processing,-serial,-classfile,-path,-this-escape</java.lint>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -14,6 +14,8 @@
   <name>Countersign: local BigchainDB network</name>
 
   <properties>
+    <!-- The ledger node's image runs this module. It has Debian 12 and its Java, because BigchainDB needs Python 3.11. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <!-- The integration tests run in infra/integration-services, so that dependent modules do not wait. -->
     <skipITs>true</skipITs>
   </properties>

@@ -13,6 +13,11 @@
   <artifactId>countersign-processes</artifactId>
   <name>Countersign: local process control</name>
 
+  <properties>
+    <!-- The ledger node's image runs this module. It has Debian 12 and its Java, because BigchainDB needs Python 3.11. -->
+    <maven.compiler.release>17</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>commons-io</groupId>
