@@ -25,12 +25,11 @@ public final class Base64Url {
      * and a group of three has two.
      */
     private static boolean lastIsCanonical(String text) {
-        int unused =
-                switch (text.length() % 4) {
-                    case 2 -> 0b1111;
-                    case 3 -> 0b11;
-                    default -> 0;
-                };
+        int unused = switch (text.length() % 4) {
+            case 2 -> 0b1111;
+            case 3 -> 0b11;
+            default -> 0;
+        };
         return unused == 0 || (ALPHABET.indexOf(text.charAt(text.length() - 1)) & unused) == 0;
     }
 

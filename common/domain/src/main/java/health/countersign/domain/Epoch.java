@@ -255,12 +255,11 @@ public final class Epoch {
      * a member to certain entries.
      */
     public boolean isLimitedWriter(OrganizationId author, Section section) {
-        Set<Role> roles =
-                switch (section) {
-                    case BILLING -> Set.of(Role.MEDICAL, Role.INSURANCE);
-                    case INSURANCE -> Set.of(Role.MEDICAL, Role.BILLING);
-                    default -> Set.of();
-                };
+        Set<Role> roles = switch (section) {
+            case BILLING -> Set.of(Role.MEDICAL, Role.INSURANCE);
+            case INSURANCE -> Set.of(Role.MEDICAL, Role.BILLING);
+            default -> Set.of();
+        };
         return allows(ProtocolFeature.ROLES)
                 && !document.writes(author, section)
                 && document.reads(author, section)

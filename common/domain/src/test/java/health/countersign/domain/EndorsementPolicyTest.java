@@ -164,12 +164,11 @@ class EndorsementPolicyTest {
                             ? new EndorsementPolicy.WithRole(random.nextBoolean() ? EVEN : ODD)
                             : policy(random, depth + 1));
         }
-        Quorum quorum =
-                switch (random.nextInt(3)) {
-                    case 0 -> Quorum.ALL;
-                    case 1 -> Quorum.ANY;
-                    default -> Quorum.atLeast(1 + random.nextInt(3));
-                };
+        Quorum quorum = switch (random.nextInt(3)) {
+            case 0 -> Quorum.ALL;
+            case 1 -> Quorum.ANY;
+            default -> Quorum.atLeast(1 + random.nextInt(3));
+        };
         return new EndorsementPolicy.QuorumOf(quorum, new ArrayList<>(parts));
     }
 

@@ -123,16 +123,15 @@ record FhirPath(UnaryOperator<List<FhirPathElement>> parent, Optional<String> na
                         ? path.then(elements -> requireType(elements, name))
                         : path.child(name);
             }
-            FhirPath result =
-                    switch (name) {
-                        case "first" -> path.item(0);
-                        case "last" ->
-                            path.then(elements -> elements.subList(Math.max(0, elements.size() - 1), elements.size()));
-                        case "where" -> path.where(orExpression());
-                        case "ofType", "as" -> path.where(ofType(name()));
-                        case "extension" -> path.child(name).where(withUrl(literal()));
-                        default -> throw unsupported();
-                    };
+            FhirPath result = switch (name) {
+                case "first" -> path.item(0);
+                case "last" ->
+                    path.then(elements -> elements.subList(Math.max(0, elements.size() - 1), elements.size()));
+                case "where" -> path.where(orExpression());
+                case "ofType", "as" -> path.where(ofType(name()));
+                case "extension" -> path.child(name).where(withUrl(literal()));
+                default -> throw unsupported();
+            };
             expect(")");
             return result;
         }

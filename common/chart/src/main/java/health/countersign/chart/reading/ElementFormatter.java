@@ -48,12 +48,11 @@ public record ElementFormatter(ReadingContext context) {
     }
 
     private String formatItem(String type, JsonNode value) {
-        String formatted =
-                switch (type) {
-                    case "" -> "";
-                    case "Timing" -> TimingFormatter.format(value, context);
-                    default -> formatValue(Character.toUpperCase(type.charAt(0)) + type.substring(1), value, context);
-                };
+        String formatted = switch (type) {
+            case "" -> "";
+            case "Timing" -> TimingFormatter.format(value, context);
+            default -> formatValue(Character.toUpperCase(type.charAt(0)) + type.substring(1), value, context);
+        };
         return formatted.isEmpty()
                 ? firstOf(text(value), formatChildren(firstOf(type, text(value, "resourceType")), value))
                 : formatted;

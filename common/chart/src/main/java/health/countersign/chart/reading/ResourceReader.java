@@ -35,20 +35,19 @@ public final class ResourceReader {
     private ResourceReader() {}
 
     public static Reading read(JsonNode resource, ReadingContext context) {
-        Findings findings =
-                switch (text(resource, "resourceType")) {
-                    case "AllergyIntolerance" -> AllergyReader.read(resource, context);
-                    case "Appointment", "Encounter" -> VisitReader.read(resource, context);
-                    case "Claim" -> BillingReader.readClaim(resource);
-                    case "ClaimResponse", "ExplanationOfBenefit" -> BillingReader.readResponse(resource);
-                    case "Condition" -> ConditionReader.read(resource, context);
-                    case "Device", "DeviceUseStatement" -> DeviceReader.read(resource, context);
-                    case "MedicationRequest", "MedicationStatement" -> MedicationReader.read(resource, context);
-                    case "Observation" -> ObservationReader.read(resource, context);
-                    case "Patient" -> readPatient(new PatientFacts(resource, context));
-                    case "PaymentNotice", "PaymentReconciliation" -> BillingReader.readPayment(resource);
-                    default -> readOther(resource, context);
-                };
+        Findings findings = switch (text(resource, "resourceType")) {
+            case "AllergyIntolerance" -> AllergyReader.read(resource, context);
+            case "Appointment", "Encounter" -> VisitReader.read(resource, context);
+            case "Claim" -> BillingReader.readClaim(resource);
+            case "ClaimResponse", "ExplanationOfBenefit" -> BillingReader.readResponse(resource);
+            case "Condition" -> ConditionReader.read(resource, context);
+            case "Device", "DeviceUseStatement" -> DeviceReader.read(resource, context);
+            case "MedicationRequest", "MedicationStatement" -> MedicationReader.read(resource, context);
+            case "Observation" -> ObservationReader.read(resource, context);
+            case "Patient" -> readPatient(new PatientFacts(resource, context));
+            case "PaymentNotice", "PaymentReconciliation" -> BillingReader.readPayment(resource);
+            default -> readOther(resource, context);
+        };
         List<String> doubts =
                 concat(Uncertainty.statedDoubts(resource), List.of(PregnancyStatus.doubt(resource, context)));
         return new Reading(

@@ -125,12 +125,11 @@ class ReplayTest {
                         Stream.ofNullable(committed.get(found.reference().text())))
                 .distinct()
                 .toList();
-        OrganizationId author =
-                switch (entry.section()) {
-                    case BILLING -> BILLING;
-                    case INSURANCE -> INSURER;
-                    case IDENTITY, MEDICAL, CONSENT -> HOSPITAL;
-                };
+        OrganizationId author = switch (entry.section()) {
+            case BILLING -> BILLING;
+            case INSURANCE -> INSURER;
+            case IDENTITY, MEDICAL, CONSENT -> HOSPITAL;
+        };
         ProposedChange bare = new ProposedChange(
                 card, entry.section(), author, "", List.of(entry), Map.of(), citations, Optional.empty());
         Map<String, Optional<ChangeId>> touches = Stream.concat(

@@ -22,19 +22,18 @@ record NarrativeSectionMapper(CdaTypeMapper types) {
                     .map(category -> allergy(ConcernMapper.noKnownAllergy(category)));
         }
         ObjectNode text = object("text", EntryNames.shorten(content, CdaElement.MAX_TEXT_LENGTH));
-        ObjectNode resource =
-                switch (kind) {
-                    case ALLERGY -> unconfirmed(allergy(text));
-                    case PROBLEM -> unconfirmed(problem(text));
-                    case MEDICATION ->
-                        object(
-                                "resourceType", "MedicationStatement",
-                                "status", "unknown",
-                                "medicationCodeableConcept", text);
-                    case DIRECTIVE -> PatientStatusMapper.directive(object()).set("valueString", text.path("text"));
-                    case DEVICE -> object("resourceType", "Device", "status", "unknown", "type", text);
-                    default -> object();
-                };
+        ObjectNode resource = switch (kind) {
+            case ALLERGY -> unconfirmed(allergy(text));
+            case PROBLEM -> unconfirmed(problem(text));
+            case MEDICATION ->
+                object(
+                        "resourceType", "MedicationStatement",
+                        "status", "unknown",
+                        "medicationCodeableConcept", text);
+            case DIRECTIVE -> PatientStatusMapper.directive(object()).set("valueString", text.path("text"));
+            case DEVICE -> object("resourceType", "Device", "status", "unknown", "type", text);
+            default -> object();
+        };
         return content.isEmpty() || resource.isEmpty()
                 ? Optional.empty()
                 : Optional.of(EntryStatus.withDoubt(resource, DOUBT));

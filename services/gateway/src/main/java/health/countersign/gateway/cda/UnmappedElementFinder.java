@@ -142,15 +142,14 @@ final class UnmappedElementFinder {
     /** Returns the element's own values. An element that has only a null flavor has none. */
     private static List<String> values(CdaElement element) {
         String code = element.attribute("code");
-        boolean meaningless =
-                switch (element.name()) {
-                    case "reference" -> element.attribute("value").startsWith("#");
-                    case "statusCode" -> code.equals("completed");
-                    case "code" -> TEMPLATE_CODES.contains(code);
-                    case "translation" ->
-                        TEMPLATE_CODES.contains(code) && element.parent().name().equals("code");
-                    default -> false;
-                };
+        boolean meaningless = switch (element.name()) {
+            case "reference" -> element.attribute("value").startsWith("#");
+            case "statusCode" -> code.equals("completed");
+            case "code" -> TEMPLATE_CODES.contains(code);
+            case "translation" ->
+                TEMPLATE_CODES.contains(code) && element.parent().name().equals("code");
+            default -> false;
+        };
         String value = element.attribute("value");
         String unit = value.isEmpty() || element.attribute("unit").equals("1") ? "" : element.attribute("unit");
         return Stream.of(

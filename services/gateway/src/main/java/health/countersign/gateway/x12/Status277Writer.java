@@ -200,12 +200,11 @@ final class Status277Writer {
     }
 
     private static List<String> status(ClaimStatus claimStatus) {
-        List<String> byState =
-                switch (claimStatus.message().state()) {
-                    case DELIVERED -> List.of("A2", "20");
-                    case QUEUED, WAITING -> List.of("A1", "19");
-                    case REJECTED, REFUSED, DISCARDED -> List.of("A3", "21");
-                };
+        List<String> byState = switch (claimStatus.message().state()) {
+            case DELIVERED -> List.of("A2", "20");
+            case QUEUED, WAITING -> List.of("A1", "19");
+            case REJECTED, REFUSED, DISCARDED -> List.of("A3", "21");
+        };
         return CODES.entrySet().stream()
                 .filter(code -> claimStatus.hasCode(code.getKey()))
                 .filter(code -> code.getValue().get(0).equals("A1") != claimStatus.isRejected())

@@ -152,12 +152,11 @@ record FhirOperationsApi(
      * requested profile, the client would wrongly conclude that the resource conforms to that profile.
      */
     private static void require(String type, Map.Entry<String, String> parameter) {
-        boolean supported =
-                switch (parameter.getKey()) {
-                    case "mode" -> Set.of("create", "update").contains(parameter.getValue());
-                    case "profile" -> parameter.getValue().equals(DEFINITIONS + type);
-                    default -> SearchQuery.isIgnored(parameter.getKey());
-                };
+        boolean supported = switch (parameter.getKey()) {
+            case "mode" -> Set.of("create", "update").contains(parameter.getValue());
+            case "profile" -> parameter.getValue().equals(DEFINITIONS + type);
+            default -> SearchQuery.isIgnored(parameter.getKey());
+        };
         if (!supported) {
             throw new ProblemException(
                     400,

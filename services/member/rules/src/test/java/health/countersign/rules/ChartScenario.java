@@ -53,12 +53,11 @@ public final class ChartScenario {
         this.seed = seed;
         this.random = new Random(seed);
         for (int index = 0; index < STEPS; index++) {
-            String json =
-                    switch (random.nextInt(4)) {
-                        case 0 -> allergy();
-                        case 1 -> medication();
-                        default -> result(index);
-                    };
+            String json = switch (random.nextInt(4)) {
+                case 0 -> allergy();
+                case 1 -> medication();
+                default -> result(index);
+            };
             String resource = "{'id':'e" + index + "'," + json + "}";
             steps.add(new Step(pick(AUTHORS), (ObjectNode)
                     FhirJsonCodec.read(resource.replace('\'', '"').getBytes(StandardCharsets.UTF_8))));

@@ -166,15 +166,14 @@ public record Hl7ToFhirTranslation(
         entries.addAll(AllergyAndDiagnosisMapper.of(context, group, visit));
         RepeatedEntryMerger.merge(context, entries);
         ConfidentialityMapper.protectPatient(context, group, entries);
-        PatientResourceUpdates.Role role =
-                switch (code) {
-                    case "ADT" ->
-                        UPDATE_EVENTS.contains(context.message().event())
-                                ? PatientResourceUpdates.Role.CORRECTS
-                                : PatientResourceUpdates.Role.REGISTERS;
-                    case "DFT" -> PatientResourceUpdates.Role.NEEDS;
-                    default -> PatientResourceUpdates.Role.MENTIONS;
-                };
+        PatientResourceUpdates.Role role = switch (code) {
+            case "ADT" ->
+                UPDATE_EVENTS.contains(context.message().event())
+                        ? PatientResourceUpdates.Role.CORRECTS
+                        : PatientResourceUpdates.Role.REGISTERS;
+            case "DFT" -> PatientResourceUpdates.Role.NEEDS;
+            default -> PatientResourceUpdates.Role.MENTIONS;
+        };
         return new PatientResourceUpdates(PidMapper.of(context, group), role, entries);
     }
 

@@ -168,14 +168,13 @@ final class SiuMapper {
     }
 
     private static Optional<Long> minutes(String amount, String unit) {
-        long seconds =
-                switch (unit.toLowerCase(Locale.ROOT)) {
-                    case "m", "min", "mins", "minute", "minutes" -> 60;
-                    case "h", "hr", "hour", "hours" -> 3_600;
-                    case "d", "day", "days" -> 86_400;
-                    case "s", "sec", "second", "seconds" -> 1;
-                    default -> 0;
-                };
+        long seconds = switch (unit.toLowerCase(Locale.ROOT)) {
+            case "m", "min", "mins", "minute", "minutes" -> 60;
+            case "h", "hr", "hour", "hours" -> 3_600;
+            case "d", "day", "days" -> 86_400;
+            case "s", "sec", "second", "seconds" -> 1;
+            default -> 0;
+        };
         return Optional.of(amount)
                 .filter(text -> text.matches("\\d{1,5}"))
                 .map(text -> Long.parseLong(text) * seconds / 60)

@@ -103,12 +103,11 @@ final class Eligibility271Writer {
         }
         addDate("346", coverage.at("/period/start"));
         addDate("347", coverage.at("/period/end"));
-        String status =
-                switch (found.eligibility()) {
-                    case IN_FORCE -> "1";
-                    case NOT_IN_FORCE -> "6";
-                    case UNCONFIRMED -> "V";
-                };
+        String status = switch (found.eligibility()) {
+            case IN_FORCE -> "1";
+            case NOT_IN_FORCE -> "6";
+            case UNCONFIRMED -> "V";
+        };
         String plan = limiter.fit(CoverageMatcher.classValue(coverage, "plan"), MAX_PLAN_NAME, "the name of the plan");
         body.add(Segment.of("EB", status, "", HEALTH_BENEFIT_PLAN, "", plan));
         body.add(Segment.of(

@@ -36,13 +36,12 @@ public record CheckTaskRunner(CheckDependencies context) {
     }
 
     private Future<Void> run(CheckTask task) {
-        Future<Void> done =
-                switch (task.kind()) {
-                    case INDEX -> new CheckIndexer(context).run(task);
-                    case POST -> context.propose(session -> new AssignmentPoster(context, session, task).run());
-                    case REDACT -> new CheckRedactor(context).run(task);
-                    case SCRUB -> Future.succeededFuture();
-                };
+        Future<Void> done = switch (task.kind()) {
+            case INDEX -> new CheckIndexer(context).run(task);
+            case POST -> context.propose(session -> new AssignmentPoster(context, session, task).run());
+            case REDACT -> new CheckRedactor(context).run(task);
+            case SCRUB -> Future.succeededFuture();
+        };
         return done.recover(failure -> retry(List.of(task), failure));
     }
 

@@ -59,19 +59,16 @@ record SummaryRequest(String auditPath, Function<FhirReader, MedicalRecordReader
     }
 
     private static void check(String name, String value) {
-        Optional<String> problem =
-                switch (name) {
-                    // Without a value, the search would match every patient, or every patient of a system.
-                    case IDENTIFIER ->
-                        unless(!value.isBlank() && !value.endsWith("|"), "The identifier must have a value.");
-                    case RESTRICTED ->
-                        unless(Set.of("true", "false").contains(value), "The value must be true or false.");
-                    case "profile" ->
-                        unless(
-                                value.equals(SummaryCompositionBuilder.PROFILE),
-                                "The only supported profile is " + SummaryCompositionBuilder.PROFILE + ".");
-                    default -> unless(SearchQuery.isIgnored(name), "This parameter is not supported for this request.");
-                };
+        Optional<String> problem = switch (name) {
+            // Without a value, the search would match every patient, or every patient of a system.
+            case IDENTIFIER -> unless(!value.isBlank() && !value.endsWith("|"), "The identifier must have a value.");
+            case RESTRICTED -> unless(Set.of("true", "false").contains(value), "The value must be true or false.");
+            case "profile" ->
+                unless(
+                        value.equals(SummaryCompositionBuilder.PROFILE),
+                        "The only supported profile is " + SummaryCompositionBuilder.PROFILE + ".");
+            default -> unless(SearchQuery.isIgnored(name), "This parameter is not supported for this request.");
+        };
         problem.ifPresent(detail -> {
             throw SearchQuery.invalid(name, detail);
         });

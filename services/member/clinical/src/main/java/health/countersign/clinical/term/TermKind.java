@@ -61,13 +61,12 @@ enum TermKind {
 
     /** Returns whether a code system is public and fits. A local code can mean something else at each organization. */
     boolean accepts(String system) {
-        Set<String> systems =
-                switch (this) {
-                    case ALLERGEN -> ALLERGEN_SYSTEMS;
-                    case PROBLEM -> PROBLEM_SYSTEMS;
-                    case MEDICATION -> MEDICATION_SYSTEMS;
-                    case TEST -> TEST_SYSTEMS;
-                };
+        Set<String> systems = switch (this) {
+            case ALLERGEN -> ALLERGEN_SYSTEMS;
+            case PROBLEM -> PROBLEM_SYSTEMS;
+            case MEDICATION -> MEDICATION_SYSTEMS;
+            case TEST -> TEST_SYSTEMS;
+        };
         return systems.contains(system);
     }
 }

@@ -418,12 +418,11 @@ class PatientSummaryTest {
     }
 
     private void write(String author, String type, String id, String fields) {
-        String subject =
-                switch (type) {
-                    case "Patient", "Medication" -> "";
-                    case "AllergyIntolerance" -> ",'patient':{'reference':'Patient/" + PATIENT + "'}";
-                    default -> ",'subject':{'reference':'Patient/" + PATIENT + "'}";
-                };
+        String subject = switch (type) {
+            case "Patient", "Medication" -> "";
+            case "AllergyIntolerance" -> ",'patient':{'reference':'Patient/" + PATIENT + "'}";
+            default -> ",'subject':{'reference':'Patient/" + PATIENT + "'}";
+        };
         JsonNode resource = BundleTestDriver.tree("{'resourceType':'%s','id':'%s',%s%s}"
                 .formatted(type, id, fields, subject)
                 .replace('\'', '"'));

@@ -80,13 +80,12 @@ record CitationResponse(OrganizationId by, Status status, Optional<Citation> cit
                 .formatted(httpStatus, CrossOrganizationHttpClient.truncate(detail))
                 .strip()
                 .replaceFirst("\\.$", "");
-        Status status =
-                switch (String.valueOf(problem.get("code"))) {
-                    case BilledVisitCheck.OUTSIDE_VISIT -> Status.OUTSIDE_VISIT;
-                    // The organization has not applied the amendment yet.
-                    case WriteGate.AMENDMENT_MISSING -> Status.UNAVAILABLE;
-                    default -> Status.REFUSED;
-                };
+        Status status = switch (String.valueOf(problem.get("code"))) {
+            case BilledVisitCheck.OUTSIDE_VISIT -> Status.OUTSIDE_VISIT;
+            // The organization has not applied the amendment yet.
+            case WriteGate.AMENDMENT_MISSING -> Status.UNAVAILABLE;
+            default -> Status.REFUSED;
+        };
         boolean unavailable =
                 httpStatus >= SERVER_ERROR || httpStatus == UNAUTHENTICATED || httpStatus == TOO_MANY_REQUESTS;
         return new CitationResponse(by, unavailable ? Status.UNAVAILABLE : status, Optional.empty(), cause);

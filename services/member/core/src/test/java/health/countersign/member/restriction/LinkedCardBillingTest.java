@@ -36,12 +36,11 @@ class LinkedCardBillingTest extends ClaimTestBase {
     @ParameterizedTest
     @ValueSource(strings = {"number", "id", "global id"})
     void paymentOnALinkedCardCountsForTheClaim(String form) {
-        String claim =
-                switch (form) {
-                    case "number" -> BY_NUMBER;
-                    case "id" -> literal("c1");
-                    default -> literal(FhirIdAndSearchIndex.globalId(first, "Claim", "c1"));
-                };
+        String claim = switch (form) {
+            case "number" -> BY_NUMBER;
+            case "id" -> literal("c1");
+            default -> literal(FhirIdAndSearchIndex.globalId(first, "Claim", "c1"));
+        };
         openLinked(PARTIES);
         assertThat(refusalOf(OFFICE, card, payment("n1", claim))).isEmpty();
 

@@ -88,15 +88,14 @@ public final class AuditEventSearch {
 
     private void narrow(DateCondition condition) {
         DateInterval given = condition.interval();
-        DateInterval range =
-                switch (condition.prefix()) {
-                    case EQ -> given;
-                    case GE -> new DateInterval(given.low(), Long.MAX_VALUE);
-                    case GT, SA -> new DateInterval(given.high(), Long.MAX_VALUE);
-                    case LE -> new DateInterval(Long.MIN_VALUE, given.high());
-                    case LT, EB -> new DateInterval(Long.MIN_VALUE, given.low());
-                    case NE -> throw new SearchException("The prefix ne is not supported for AuditEvent.");
-                };
+        DateInterval range = switch (condition.prefix()) {
+            case EQ -> given;
+            case GE -> new DateInterval(given.low(), Long.MAX_VALUE);
+            case GT, SA -> new DateInterval(given.high(), Long.MAX_VALUE);
+            case LE -> new DateInterval(Long.MIN_VALUE, given.high());
+            case LT, EB -> new DateInterval(Long.MIN_VALUE, given.low());
+            case NE -> throw new SearchException("The prefix ne is not supported for AuditEvent.");
+        };
         from = Math.max(from, range.low());
         until = Math.min(until, range.high());
     }

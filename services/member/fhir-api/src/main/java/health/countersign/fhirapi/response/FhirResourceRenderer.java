@@ -258,12 +258,11 @@ public final class FhirResourceRenderer {
             }
             return;
         }
-        boolean isUnresolvable =
-                switch (reference.kind()) {
-                    case CONDITIONAL -> true;
-                    case LOCAL -> reference.type().isEmpty() || links.isMisleading(reference);
-                    default -> false;
-                };
+        boolean isUnresolvable = switch (reference.kind()) {
+            case CONDITIONAL -> true;
+            case LOCAL -> reference.type().isEmpty() || links.isMisleading(reference);
+            default -> false;
+        };
         if (isUnresolvable) {
             rewriteAsIdentifier(edits, found.pointer(), holder);
         }

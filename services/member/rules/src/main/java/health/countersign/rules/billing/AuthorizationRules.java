@@ -99,15 +99,14 @@ public final class AuthorizationRules {
     }
 
     public static ReviewRule freeOf(DecisionDefect defect, DeadlinePolicy policy) {
-        String sentence =
-                switch (defect) {
-                    case DECISION_LATE -> "The payer decided after the deadline.";
-                    case DENIAL_UNEXPLAINED -> "The decision denies a service without a reason.";
-                    case APPROVAL_REVOKED -> "The decision takes back all or a part of an earlier approval.";
-                    case EXTENSION_INVALID ->
-                        "The deadline is not extended. A pended decision can extend it once, before it"
-                                + " passes, by at most 14 days, and must give a reason.";
-                };
+        String sentence = switch (defect) {
+            case DECISION_LATE -> "The payer decided after the deadline.";
+            case DENIAL_UNEXPLAINED -> "The decision denies a service without a reason.";
+            case APPROVAL_REVOKED -> "The decision takes back all or a part of an earlier approval.";
+            case EXTENSION_INVALID ->
+                "The deadline is not extended. A pended decision can extend it once, before it"
+                        + " passes, by at most 14 days, and must give a reason.";
+        };
         return forChange(
                 defect.wire(),
                 sentence,

@@ -67,16 +67,14 @@ public final class UniquenessKeyBuilder {
      * @param typeOf looks up the target type of a reference, if known; see {@link ProposedChange#typeOf}
      */
     public static NavigableSet<String> of(JsonNode resource, Function<FhirReference, Optional<String>> typeOf) {
-        Stream<String> facts =
-                switch (resource.path("resourceType").asText("")) {
-                    case CLAIM -> billedCare(resource, typeOf).map(UniquenessKeyBuilder::billed);
-                    case "PaymentNotice" -> claims(resource, "request").map(claim -> "paid|" + claim);
-                    case "PaymentReconciliation" ->
-                        claims(resource, "detail.request").map(claim -> "paid|" + claim);
-                    case "ExplanationOfBenefit" -> claims(resource, "claim").map(claim -> "answer|" + claim);
-                    case "ClaimResponse" -> claims(resource, "request").map(claim -> "response|" + claim);
-                    default -> Stream.empty();
-                };
+        Stream<String> facts = switch (resource.path("resourceType").asText("")) {
+            case CLAIM -> billedCare(resource, typeOf).map(UniquenessKeyBuilder::billed);
+            case "PaymentNotice" -> claims(resource, "request").map(claim -> "paid|" + claim);
+            case "PaymentReconciliation" -> claims(resource, "detail.request").map(claim -> "paid|" + claim);
+            case "ExplanationOfBenefit" -> claims(resource, "claim").map(claim -> "answer|" + claim);
+            case "ClaimResponse" -> claims(resource, "request").map(claim -> "response|" + claim);
+            default -> Stream.empty();
+        };
         return facts.collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -57,12 +57,11 @@ record ConsentPeriod(Instant from, Instant until) {
         if (text.length() > DAY) {
             return OffsetDateTime.parse(text).toInstant();
         }
-        LocalDate day =
-                switch (text.length()) {
-                    case YEAR -> Year.parse(text).plusYears(shift).atDay(1);
-                    case MONTH -> YearMonth.parse(text).plusMonths(shift).atDay(1);
-                    default -> LocalDate.parse(text).plusDays(shift);
-                };
+        LocalDate day = switch (text.length()) {
+            case YEAR -> Year.parse(text).plusYears(shift).atDay(1);
+            case MONTH -> YearMonth.parse(text).plusMonths(shift).atDay(1);
+            default -> LocalDate.parse(text).plusDays(shift);
+        };
         return day.atStartOfDay(ZoneOffset.UTC).toInstant();
     }
 }

@@ -148,16 +148,15 @@ public final class ContentMerkleTree {
     }
 
     static byte[] value(DisclosableField field, CitableEntryFields summary, byte[] body) {
-        String text =
-                switch (field) {
-                    case CONTENT -> "";
-                    case TYPE -> summary.type();
-                    case ID -> summary.id();
-                    case CODE -> summary.code();
-                    case PERIOD -> summary.period();
-                    case ENCOUNTER -> summary.encounter();
-                    case PATIENT -> summary.patient();
-                };
+        String text = switch (field) {
+            case CONTENT -> "";
+            case TYPE -> summary.type();
+            case ID -> summary.id();
+            case CODE -> summary.code();
+            case PERIOD -> summary.period();
+            case ENCOUNTER -> summary.encounter();
+            case PATIENT -> summary.patient();
+        };
         return field == DisclosableField.CONTENT ? body : text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -107,18 +107,16 @@ class ContentMerkleTreeTest {
 
     private static Citation altered(Citation citation, Random random) {
         Leaf leaf = citation.opened().get(0);
-        Leaf altered =
-                switch (random.nextInt(4)) {
-                    case 0 -> new Leaf(leaf.entry(), leaf.field(), flipped(leaf.random()), leaf.value(), leaf.path());
-                    case 1 ->
-                        new Leaf(leaf.entry(), leaf.field(), leaf.random(), Bytes.of(new byte[] {42}), leaf.path());
-                    case 2 -> new Leaf(leaf.entry(), next(leaf.field()), leaf.random(), leaf.value(), leaf.path());
-                    default -> {
-                        List<Digest> path = new ArrayList<>(leaf.path());
-                        path.set(0, Digest.of(new byte[] {1}));
-                        yield new Leaf(leaf.entry(), leaf.field(), leaf.random(), leaf.value(), path);
-                    }
-                };
+        Leaf altered = switch (random.nextInt(4)) {
+            case 0 -> new Leaf(leaf.entry(), leaf.field(), flipped(leaf.random()), leaf.value(), leaf.path());
+            case 1 -> new Leaf(leaf.entry(), leaf.field(), leaf.random(), Bytes.of(new byte[] {42}), leaf.path());
+            case 2 -> new Leaf(leaf.entry(), next(leaf.field()), leaf.random(), leaf.value(), leaf.path());
+            default -> {
+                List<Digest> path = new ArrayList<>(leaf.path());
+                path.set(0, Digest.of(new byte[] {1}));
+                yield new Leaf(leaf.entry(), leaf.field(), leaf.random(), leaf.value(), path);
+            }
+        };
         return new Citation(citation.change(), citation.leaves(), List.of(altered));
     }
 
