@@ -78,6 +78,8 @@ public final class LaneTopology {
         return topology;
     }
 
+    // Kafka 4.4 deprecates the partitioner's only abstract method, which every implementation still needs.
+    @SuppressWarnings("removal")
     private static void sink(Topology topology, String name, Topic topic) {
         StreamPartitioner<byte[], byte[]> ownLane = (wire, key, value, partitions) ->
                 Optional.of(Set.of(Integer.valueOf(new String(key, StandardCharsets.US_ASCII))));
