@@ -70,6 +70,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.lint>-Xlint:all,-processing,-serial,-classfile,-path,-this-escape</java.lint>
+    <errorprone.option/>
     <!-- The heap and the metaspace of test JVMs start large, because each step of growth costs a full collection. -->
     <test.heap>-Xms1g -Xmx1g</test.heap>
     <test.jvm>${test.heap} -XX:MetaspaceSize=256m -XX:+UseSerialGC ${test.jit} ${test.access}</test.jvm>
@@ -1061,6 +1062,7 @@
               <arg>-Xmaxwarns</arg>
               <arg>1000</arg>
               <arg>--should-stop=ifError=FLOW</arg>
+              <arg>${errorprone.option}</arg>
             </compilerArgs>
           </configuration>
           <dependencies>
@@ -1293,6 +1295,8 @@
         <jazzer.hooks>true</jazzer.hooks>
         <!-- As a javac plugin, Error Prone would be loaded and warmed up again for each source folder. -->
         <maven.compiler.compilerId>javac-with-errorprone</maven.compiler.compilerId>
+        <!-- A long template is easier to read as a named constant. -->
+        <errorprone.option>-Xep:InlineFormatString:OFF</errorprone.option>
       </properties>
       <build>
         <plugins>

@@ -166,6 +166,7 @@ public final class EventStream implements AutoCloseable {
         return new ConnectException("connection to the event stream at %s failed: %s".formatted(address(), cause));
     }
 
+    @SuppressWarnings("ReferenceEquality") // Only the same instance may match.
     private void connected(WebSocket connection) {
         if (closed) {
             connection.close();

@@ -13,26 +13,21 @@ import java.util.OptionalInt;
 public sealed interface Event {
     /** Returns the zero-based lane number stored in this event, or empty if this type of event has no lane number. */
     default OptionalInt statedLane() {
-        if (this instanceof TimeAsked asked) {
-            return OptionalInt.of(asked.lane());
-        } else if (this instanceof Ticked ticked) {
-            return OptionalInt.of(ticked.lane());
-        } else if (this instanceof BatchDrafted drafted) {
-            return OptionalInt.of(drafted.batch().lane());
-        } else if (this instanceof BatchSealed sealed) {
-            return OptionalInt.of(sealed.seal().batch().lane());
-        } else if (this instanceof BatchObjected objected) {
-            return OptionalInt.of(objected.objection().batch().lane());
-        } else if (this instanceof TransactionAssembled assembled) {
-            return OptionalInt.of(assembled.batch().lane());
-        } else if (this instanceof TransactionRefused refused) {
-            return OptionalInt.of(refused.batch().lane());
-        } else if (this instanceof BatchCommitted committed) {
-            return OptionalInt.of(committed.position().lane());
-        } else if (this instanceof ChangeCommitted committed) {
-            return OptionalInt.of(committed.position().lane());
-        }
-        return OptionalInt.empty();
+        return switch (this) {
+            case TimeAsked asked -> OptionalInt.of(asked.lane());
+            case Ticked ticked -> OptionalInt.of(ticked.lane());
+            case BatchDrafted drafted -> OptionalInt.of(drafted.batch().lane());
+            case BatchSealed sealed -> OptionalInt.of(sealed.seal().batch().lane());
+            case BatchObjected objected ->
+                OptionalInt.of(objected.objection().batch().lane());
+            case TransactionAssembled assembled ->
+                OptionalInt.of(assembled.batch().lane());
+            case TransactionRefused refused -> OptionalInt.of(refused.batch().lane());
+            case BatchCommitted committed -> OptionalInt.of(committed.position().lane());
+            case ChangeCommitted committed ->
+                OptionalInt.of(committed.position().lane());
+            default -> OptionalInt.empty();
+        };
     }
 
     /**

@@ -24,7 +24,9 @@ class EndorsementPolicyResolverTest {
         List<Header> headers = allHeaders(section);
 
         assertThat(headers).allMatch(header -> resolved(header).equals(resolvedUncached(header)));
-        assertThat(headers).allMatch(header -> resolved(header).equals(resolvedUncached(header)));
+        assertThat(headers)
+                .as("from the cache")
+                .allMatch(header -> resolved(header).equals(resolvedUncached(header)));
     }
 
     /**

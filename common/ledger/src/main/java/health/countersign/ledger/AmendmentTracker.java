@@ -169,7 +169,7 @@ public final class AmendmentTracker {
         return candidatesAfter(epoch).stream()
                 .map(AmendmentSigningStatus::amendment)
                 .filter(amendment -> !witnesses(amendment.fingerprint(), 0).isEmpty())
-                .max(Comparator.comparing(
+                .max(Comparator.comparingInt(
                         amendment -> witnesses(amendment.fingerprint(), 0).size()));
     }
 }

@@ -70,7 +70,7 @@ public sealed interface SpendingCondition {
         for (SpendingCondition sub : ((Threshold) this).of()) {
             keys.addAll(sub.keys());
         }
-        return keys;
+        return List.copyOf(keys);
     }
 
     /**

@@ -92,7 +92,7 @@ class ConditionsTest {
         byte[] a = key(0);
         byte[] b = key(1);
         byte[] low = Arrays.compareUnsigned(a, b) < 0 ? a : b;
-        byte[] high = low == a ? b : a;
+        byte[] high = Arrays.equals(low, a) ? b : a;
         byte[] none = ReferenceConditionEncoder.tlv(0xA1);
 
         Fulfillment.of(

@@ -72,7 +72,7 @@ class ErrorReferenceTest {
         Map<String, Set<String>> statuses = new TreeMap<>();
         for (List<String> row : PAGE.rows("Status")) {
             for (String code : codeSpans(row.get(1))) {
-                statuses.computeIfAbsent(code, unused -> new TreeSet<>())
+                statuses.computeIfAbsent(code, _ -> new TreeSet<>())
                         .addAll(List.of(row.get(0).split(", ", -1)));
             }
         }

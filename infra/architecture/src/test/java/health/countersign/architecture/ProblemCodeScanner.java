@@ -66,7 +66,7 @@ final class ProblemCodeScanner {
     }
 
     private void add(String code, String statusExpression) {
-        Set<String> known = statuses.computeIfAbsent(code, unused -> new TreeSet<>());
+        Set<String> known = statuses.computeIfAbsent(code, _ -> new TreeSet<>());
         STATUS.matcher(statusExpression).results().map(MatchResult::group).forEach(known::add);
         if (!STATUS.matcher(statusExpression).find()) {
             known.add(COMPUTED_STATUS);

@@ -157,7 +157,7 @@ class BrokerLossIT {
     private static void transact(KafkaProducer<byte[], byte[]> producer, List<Integer> numbers) {
         producer.beginTransaction();
         for (int number : numbers) {
-            var unused = producer.send(
+            var _ = producer.send(
                     new ProducerRecord<>( // the future can be ignored: if the send fails, so does the commit
                             Topic.BATCHES.wire(),
                             number % ThreeBrokerClusterExtension.LANES,

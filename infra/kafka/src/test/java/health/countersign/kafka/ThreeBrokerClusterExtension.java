@@ -66,8 +66,7 @@ final class ThreeBrokerClusterExtension implements ParameterResolver, AutoClosea
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return context.getRoot()
                 .getStore(ExtensionContext.Namespace.create(ThreeBrokerClusterExtension.class))
-                .getOrComputeIfAbsent(
-                        ThreeBrokerClusterExtension.class, key -> new ThreeBrokerClusterExtension().start());
+                .computeIfAbsent(ThreeBrokerClusterExtension.class, key -> new ThreeBrokerClusterExtension().start());
     }
 
     private ThreeBrokerClusterExtension start() {

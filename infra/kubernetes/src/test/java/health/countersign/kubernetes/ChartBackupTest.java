@@ -3,7 +3,6 @@ package health.countersign.kubernetes;
 import static health.countersign.kubernetes.HelmChartRenderer.find;
 import static health.countersign.kubernetes.HelmChartRenderer.parse;
 import static health.countersign.kubernetes.HelmChartRenderer.traffic;
-import static health.countersign.kubernetes.HelmChartRenderer.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,14 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("campaign")
 class ChartBackupTest {
     private static final String NOTIFICATION = "demo-clinic-notification";
-    private static final List<KubernetesObject> EVERYTHING = HelmChartRenderer.render(values("everything"));
+    private static final List<KubernetesObject> EVERYTHING =
+            HelmChartRenderer.render(HelmChartRenderer.values("everything"));
 
     @TempDir
     private Path scratch;
 
     @Test
     void onlyTheServiceAndItsBackupUseTheKeyService() throws Exception {
-        ObjectNode values = HelmChartRenderer.tree(values("everything"));
+        ObjectNode values = HelmChartRenderer.tree(HelmChartRenderer.values("everything"));
         ((ObjectNode) values.at("/organizations/0"))
                 .set("vault", parse("{url: 'https://vault.example:8201', token: {secret: clinic-vault, key: token}}"));
         List<KubernetesObject> release = HelmChartRenderer.render(values, scratch.resolve("values.yaml"));
@@ -47,7 +47,7 @@ class ChartBackupTest {
 
     @Test
     void serviceAndItsBackupLogInToTheKeyServiceWithTheSameServiceAccount() throws Exception {
-        ObjectNode values = HelmChartRenderer.tree(values("everything"));
+        ObjectNode values = HelmChartRenderer.tree(HelmChartRenderer.values("everything"));
         ObjectNode clinic = (ObjectNode) values.at("/organizations/0");
         clinic.remove("attachments");
         clinic.set("vault", parse("{url: 'https://vault.example', kubernetes: {role: clinic}}"));
@@ -92,7 +92,7 @@ class ChartBackupTest {
 
     @Test
     void everyProgramWithDataOrKeysIsBackedUp() {
-        List<KubernetesObject> release = HelmChartRenderer.render(values("gateway"));
+        List<KubernetesObject> release = HelmChartRenderer.render(HelmChartRenderer.values("gateway"));
 
         assertThat(HelmChartRenderer.ofKind(release, "CronJob").map(KubernetesObject::name))
                 .containsExactlyInAnyOrder(
@@ -133,12 +133,12 @@ class ChartBackupTest {
 
     @Test
     void refusesIncompleteValues() {
-        ObjectNode noGateway = values("everything", "{}");
+        ObjectNode noGateway = HelmChartRenderer.values("everything", "{}");
         noGateway.withObject("/organizations/1/restore/gateway").put("file", "a.age");
 
-        assertThatThrownBy(() -> render(values("gateway", "backup: {claim: ''}")))
+        assertThatThrownBy(() -> render(HelmChartRenderer.values("gateway", "backup: {claim: ''}")))
                 .hasMessageContaining("backup.claim");
-        assertThatThrownBy(() -> render(values("gateway", "backup: {recipient: {secret: ''}}")))
+        assertThatThrownBy(() -> render(HelmChartRenderer.values("gateway", "backup: {recipient: {secret: ''}}")))
                 .hasMessageContaining("backup.recipient.secret");
         assertThatThrownBy(() -> render(noGateway)).hasMessageContaining("insurer sets restore.gateway");
     }
@@ -154,7 +154,7 @@ class ChartBackupTest {
 
         run(find(EVERYTHING, "CronJob", NOTIFICATION + "-backup"), EVERYTHING);
         Files.delete(auditLog);
-        ObjectNode values = values("everything", "{}");
+        ObjectNode values = HelmChartRenderer.values("everything", "{}");
         try (Stream<Path> backups = Files.list(scratch.resolve("backups"))) {
             values.withObject("/organizations/0")
                     .set(
@@ -182,7 +182,7 @@ class ChartBackupTest {
     @Test
     void incompleteBackupIsNotRetriedAndItsLossesCanBeAccepted(@TempDir Path folder) throws IOException {
         String lost = "ab".repeat(32);
-        ObjectNode values = values("hospital", "backup: {acceptMissing: [" + lost + "]}");
+        ObjectNode values = HelmChartRenderer.values("hospital", "backup: {acceptMissing: [" + lost + "]}");
 
         assertThat(HelmChartRenderer.ofKind(HelmChartRenderer.render(values, folder.resolve("values.yaml")), "CronJob"))
                 .isNotEmpty()
@@ -201,7 +201,7 @@ class ChartBackupTest {
     @Test
     void serviceAndItsBackupShareAnIamRoleWithoutAnAccessKey(@TempDir Path folder) throws IOException {
         JsonNode role = parse("eks.amazonaws.com/role-arn: 'arn:aws:iam::111122223333:role/files'");
-        ObjectNode values = values("hospital", "{}");
+        ObjectNode values = HelmChartRenderer.values("hospital", "{}");
         values.withObject("/organizations/0").set("serviceAccountAnnotations", role);
         values.withObject("/organizations/0/attachments").set("s3", parse("{bucket: files, defaultCredentials: true}"));
 

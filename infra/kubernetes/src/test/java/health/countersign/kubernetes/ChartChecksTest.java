@@ -1,7 +1,6 @@
 package health.countersign.kubernetes;
 
 import static health.countersign.kubernetes.HelmChartRenderer.parse;
-import static health.countersign.kubernetes.HelmChartRenderer.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +21,7 @@ class ChartChecksTest {
 
     @Test
     void productionExampleHasNoWarnings() throws Exception {
-        assertThat(notes(values("hospital", "{}")))
+        assertThat(notes(HelmChartRenderer.values("hospital", "{}")))
                 .contains("https://hospital-a.example")
                 .doesNotContain("WARNING");
     }
@@ -34,38 +33,40 @@ class ChartChecksTest {
 
     @Test
     void warnsAboutPostgresWithoutAttachmentStore() throws Exception {
-        assertThat(notes(values("trial", "{}")))
+        assertThat(notes(HelmChartRenderer.values("trial", "{}")))
                 .containsOnlyOnce("WARNING")
                 .contains("hospital uses PostgreSQL and has no attachment store");
     }
 
     @Test
     void warnsAboutIngressNginx() throws Exception {
-        assertThat(notes(values("hospital", "ingress: {enabled: true, controller: ingress-nginx}")))
+        assertThat(notes(HelmChartRenderer.values("hospital", "ingress: {enabled: true, controller: ingress-nginx}")))
                 .contains("ingress-nginx");
     }
 
     @Test
     void warnsIfGatewayCannotTrustItsService() throws Exception {
-        assertThat(notes(values("gateway", "{}"))).doesNotContain("WARNING");
-        assertThat(notes(values("gateway", "network: {trust: {secret: ''}}")))
+        assertThat(notes(HelmChartRenderer.values("gateway", "{}"))).doesNotContain("WARNING");
+        assertThat(notes(HelmChartRenderer.values("gateway", "network: {trust: {secret: ''}}")))
                 .contains("WARNING: demo-hospital-a has a tlsSecret");
     }
 
     @Test
     void refusesAmbiguousOrIncompleteNetworkValues() {
-        assertRefused(values("gateway", "network: {trust: {configMap: other}}"), "not both");
-        assertRefused(values("gateway", "network: {proxy: {url: 'http://proxy', user: a}}"), "network.proxy.password");
+        assertRefused(HelmChartRenderer.values("gateway", "network: {trust: {configMap: other}}"), "not both");
+        assertRefused(
+                HelmChartRenderer.values("gateway", "network: {proxy: {url: 'http://proxy', user: a}}"),
+                "network.proxy.password");
     }
 
     @Test
     void refusesDefaultReplicasOnSqlite() {
-        assertRefused(values("gateway", "member: {replicas: 2}"), "hospital-a has 2 replicas");
+        assertRefused(HelmChartRenderer.values("gateway", "member: {replicas: 2}"), "hospital-a has 2 replicas");
     }
 
     @Test
     void refusesVolumeWithoutSize() {
-        ObjectNode values = values("gateway", "{}");
+        ObjectNode values = HelmChartRenderer.values("gateway", "{}");
         values.withObject("/organizations/0/store/volume").removeAll();
 
         assertRefused(values, "hospital-a needs store.volume.size");
@@ -75,7 +76,7 @@ class ChartChecksTest {
     @ValueSource(
             strings = {"claim: files", "s3: {bucket: files, accessKeyId: a, secretAccessKey: {secret: a, key: a}}"})
     void refusesAttachmentStoreOfTwoOrganizations(String store) {
-        ObjectNode values = values("trial", "{}");
+        ObjectNode values = HelmChartRenderer.values("trial", "{}");
         values.withObject("/organizations/0").set("attachments", parse(store));
         values.withObject("/organizations/2").set("attachments", parse(store));
 
@@ -90,7 +91,7 @@ class ChartChecksTest {
                 "{bucket: a, defaultCredentials: true, accessKeyId: a, secretAccessKey: {secret: a, key: a}}"
             })
     void refusesMissingOrAmbiguousS3Credentials(String bucket) {
-        ObjectNode values = values("hospital", "{}");
+        ObjectNode values = HelmChartRenderer.values("hospital", "{}");
         values.withObject("/organizations/0/attachments").set("s3", parse(bucket));
 
         assertRefused(values, "secretAccessKey");
@@ -98,7 +99,7 @@ class ChartChecksTest {
 
     @Test
     void refusesFeedWithoutNotificationService() {
-        ObjectNode values = values("gateway", "{}");
+        ObjectNode values = HelmChartRenderer.values("gateway", "{}");
         values.withObject("/organizations/0").remove("notification");
 
         assertRefused(values, "the feed 'ward' of demo-hospital-a-gateway needs a notification service");
@@ -106,7 +107,7 @@ class ChartChecksTest {
 
     @Test
     void refusesSubscriptionsWithoutNotificationService() {
-        ObjectNode values = values("gateway", "{}");
+        ObjectNode values = HelmChartRenderer.values("gateway", "{}");
         values.withObject("/organizations/0").remove("notification");
         values.withObject("/organizations/0/gateway/settings").remove("feeds");
 

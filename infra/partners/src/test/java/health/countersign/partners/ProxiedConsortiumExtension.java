@@ -47,7 +47,7 @@ final class ProxiedConsortiumExtension implements ParameterResolver, AfterAllCal
     private static SharedState sharedState(ExtensionContext context) {
         return context.getRoot()
                 .getStore(NAMESPACE)
-                .getOrComputeIfAbsent(SharedState.class, first -> Uncheck.get(SharedState::start), SharedState.class);
+                .computeIfAbsent(SharedState.class, first -> Uncheck.get(SharedState::start), SharedState.class);
     }
 
     @Override

@@ -49,6 +49,7 @@ record PostgresInstallation(Path directory) {
                 .filter(PostgresInstallation::isComplete);
     }
 
+    @SuppressWarnings("StreamResourceLeak") // The check does not follow the stream through Uncheck.
     private static Optional<PostgresInstallation> debian() {
         if (!Files.isDirectory(DEBIAN)) {
             return Optional.empty();

@@ -91,6 +91,7 @@ public final class DetachedProcess {
     }
 
     /** Returns all processes that were started in the directory and are still running. */
+    @SuppressWarnings("StreamResourceLeak") // The check does not follow the stream through Uncheck.
     public static List<DetachedProcess> findAll(Path directory) {
         if (Files.notExists(directory)) {
             return List.of();

@@ -197,7 +197,7 @@ final class BilledClaim {
     /** Returns the unreversed decisions of each payer that has one, starting with the addressee. */
     List<List<ClaimDecision>> decisionsByPayer() {
         return List.copyOf(ClaimDecision.unreversed(decisions).stream()
-                .sorted(Comparator.comparing(decision -> debtOf(decision).equals(payerDebt())
+                .sorted(Comparator.comparingInt(decision -> debtOf(decision).equals(payerDebt())
                         ? 0
                         : decision.payer().rank()))
                 .collect(Collectors.groupingBy(this::debtOf, LinkedHashMap::new, Collectors.toList()))

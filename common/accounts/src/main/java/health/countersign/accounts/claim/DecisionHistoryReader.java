@@ -83,7 +83,7 @@ final class DecisionHistoryReader {
                         statements,
                         Comparator.comparing(
                                         (Statement each) -> each.withdrawal().isPresent())
-                                .thenComparing(each -> ClaimIndex.RESPONSE_TYPES.indexOf(each.type())))
+                                .thenComparingInt(each -> ClaimIndex.RESPONSE_TYPES.indexOf(each.type())))
                 .type();
         return statements.stream().filter(each -> each.type().equals(type)).toList();
     }
@@ -140,7 +140,7 @@ final class DecisionHistoryReader {
                 .thenComparing(each -> each.position() > reversal.position())
                 .thenComparing(each -> each.withdrawal().isPresent())
                 .thenComparing(each -> !each.decision().settlement().equals(mirror))
-                .thenComparing(Statement::position);
+                .thenComparingInt(Statement::position);
     }
 
     private static boolean hasOtherItems(Statement one, Statement other) {

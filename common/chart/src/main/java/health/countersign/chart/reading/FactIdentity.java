@@ -219,7 +219,7 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
                         && PUBLIC_SYSTEM.matcher(systemName(coding)).find()
                         && !GENERIC_CODES.contains(codeOf(coding))
                         && !CATEGORY_CODE.matcher(codeOf(coding)).find())
-                .sorted(Comparator.comparing(coding ->
+                .sorted(Comparator.comparingInt(coding ->
                         concat(SPECIFIC_SYSTEMS, List.of(systemName(coding))).indexOf(systemName(coding))))
                 .toList();
     }

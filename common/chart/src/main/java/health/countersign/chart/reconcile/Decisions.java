@@ -55,7 +55,7 @@ final class Decisions {
     /** Returns the names of the versions that the newest settlement among some entries has overruled. */
     Set<String> overruledBy(Stream<? extends RecordEntry<?>> entries) {
         return entries.flatMap(entry -> Stream.ofNullable(settlements.get(entry.name())))
-                .max(Comparator.comparing(Decision::position))
+                .max(Comparator.comparingInt(Decision::position))
                 .map(Decision::overruled)
                 .orElse(Set.of());
     }

@@ -47,7 +47,7 @@ final class FactGrouper<T> {
      */
     static <T> List<List<Statement<T>>> group(List<Statement<T>> statements) {
         List<Statement<T>> ordered = statements.stream()
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                                 (Statement<T> each) -> -each.identity().codes().size())
                         .thenComparing(each -> each.entry().name()))
                 .toList();

@@ -64,7 +64,7 @@ final class LineBuilder {
         return Comparator.comparing((Statement<T> each) -> each.assertion().stance())
                 .thenComparing(each -> each.reading().severity())
                 .thenComparing(each -> each.identity().names().isEmpty())
-                .thenComparing(each -> -uses.get(each.identity().name()))
+                .thenComparingLong(each -> -uses.get(each.identity().name()))
                 .thenComparing(each -> each.assertion().dosage().isEmpty())
                 .thenComparing(
                         each -> List.of("", "visit").contains(each.assertion().kind()))

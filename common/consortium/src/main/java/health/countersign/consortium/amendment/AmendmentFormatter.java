@@ -126,7 +126,7 @@ public final class AmendmentFormatter {
             lines.add("%s gets new keys%s"
                     .formatted(id, address.isEmpty() ? "" : address.replaceFirst(",", "; its service is")));
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private List<String> section(Section section) {
@@ -172,7 +172,7 @@ public final class AmendmentFormatter {
                                                 old.partners().isEmpty() ? ", instead of all members" : instead));
             }
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static String terms(ConsortiumDocument document, Section section) {

@@ -85,7 +85,7 @@ public final class AgreementFormatter {
         new TreeMap<>(document.partners())
                 .forEach((member, others) ->
                         lines.add("  %-16s %s".formatted(member, partners(partners, member, others))));
-        return lines;
+        return List.copyOf(lines);
     }
 
     /**

@@ -44,7 +44,7 @@ public final class DefaultBatchSignaturePolicy {
         members.forEach(each -> byRoles.computeIfAbsent(each.roles(), roles -> new ArrayList<>())
                 .add(each.id()));
         List<List<OrganizationId>> queues = byRoles.values().stream()
-                .sorted(Comparator.comparing(kind -> -kind.size()))
+                .sorted(Comparator.comparingInt(kind -> -kind.size()))
                 .toList();
         List<OrganizationId> chosen = new ArrayList<>();
         for (int round = 0; round < COMMITTEE_SIZE; round++) {

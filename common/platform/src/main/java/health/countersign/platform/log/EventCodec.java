@@ -45,7 +45,7 @@ public final class EventCodec {
         int half = events.size() / 2;
         List<byte[]> records = new ArrayList<>(encodeAll(events.subList(0, half)));
         records.addAll(encodeAll(events.subList(half, events.size())));
-        return records;
+        return List.copyOf(records);
     }
 
     /**

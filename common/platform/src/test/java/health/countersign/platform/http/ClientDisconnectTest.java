@@ -67,6 +67,10 @@ class ClientDisconnectTest {
 
     @Test
     void disconnectCancelsTheRequestsWork() throws Exception {
+        disconnectAndAwaitCancellation();
+    }
+
+    private void disconnectAndAwaitCancellation() throws Exception {
         Socket socket = send("GET /held HTTP/1.1\r\nhost: x\r\n\r\n");
         try (socket) {
             assertThat(cancellation.get(1, TimeUnit.MINUTES).isCancelled()).isFalse();
@@ -100,7 +104,7 @@ class ClientDisconnectTest {
 
     @Test
     void bugIsStillLoggedAfterTheClientHasGone() throws Exception {
-        disconnectCancelsTheRequestsWork();
+        disconnectAndAwaitCancellation();
 
         request.get().fail(new IllegalStateException("a bug"));
 

@@ -192,6 +192,7 @@ public record LossInjector(SystemUnderTest system, LossScenarioChangeSender traf
     }
 
     /** Applies the action to every path under a directory, children before their parents. */
+    @SuppressWarnings("StreamResourceLeak") // The check does not follow the stream through Uncheck.
     private static void all(Path directory, IOConsumer<Path> action) {
         try (Stream<Path> all = Uncheck.<Path, Stream<Path>>apply(Files::walk, directory)) {
             all.sorted(Comparator.reverseOrder()).forEach(action.asConsumer());

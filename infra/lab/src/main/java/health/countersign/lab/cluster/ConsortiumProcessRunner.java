@@ -11,6 +11,7 @@ import health.countersign.lab.run.LabProgramKind;
 import health.countersign.processes.FreePortAllocator;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -141,7 +142,7 @@ public final class ConsortiumProcessRunner implements AutoCloseable {
         } else {
             overlay.put("COUNTERSIGN_HTTP_PORT", String.valueOf(address.api()));
         }
-        return overlay;
+        return Collections.unmodifiableMap(overlay);
     }
 
     private void awaitReady(Consumer<String> progress) {

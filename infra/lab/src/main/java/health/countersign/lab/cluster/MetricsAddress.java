@@ -22,6 +22,7 @@ public record MetricsAddress(long pid, URI uri) {
     }
 
     /** Returns the addresses in a log directory. Their processes may have ended. */
+    @SuppressWarnings("StreamResourceLeak") // The check does not follow the stream through Uncheck.
     public static List<MetricsAddress> readAll(Path logs) {
         if (Files.notExists(logs)) {
             return List.of();

@@ -37,7 +37,7 @@ public record WorkCounts(Map<String, Map<WorkKind, Double>> byProcess) {
         lines.add(row("work per " + item, WorkKind::heading));
         byProcess.forEach((name, counts) -> lines.add(row("  " + name, kind -> cell(counts.get(kind), items))));
         lines.add(row("  total", kind -> cell(totals().get(kind), items)));
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static String row(String label, Function<WorkKind, String> cells) {

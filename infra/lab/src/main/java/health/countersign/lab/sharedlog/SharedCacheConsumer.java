@@ -100,7 +100,7 @@ final class SharedCacheConsumer extends EventDecodingConsumer {
 
     private boolean pause(Duration left) {
         try {
-            boolean unused = signal.tryAcquire(Math.min(left.toNanos(), MAX_POLL_GAP.toNanos()), TimeUnit.NANOSECONDS);
+            boolean _ = signal.tryAcquire(Math.min(left.toNanos(), MAX_POLL_GAP.toNanos()), TimeUnit.NANOSECONDS);
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -99,7 +99,7 @@ final class RouteSearch {
             // cards.
             all.addAll(item.containsKey("section") ? family.subList(0, 1) : family);
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private void searchPack(OrganizationId member, String card) {

@@ -83,6 +83,7 @@ class EventLogsIT {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // Only the same instance may match.
     void fetchesAndDecodesNewRecordsOnce() {
         Service first = new Service("first");
         Service second = new Service("second");

@@ -70,7 +70,7 @@ final class Claim {
     List<Decision.Line> decidedLines() {
         return decisionsOf(payer).stream()
                 .flatMap(decision -> decision.lines().stream())
-                .sorted(Comparator.comparing(line -> services.indexOf(line.service())))
+                .sorted(Comparator.comparingInt(line -> services.indexOf(line.service())))
                 .toList();
     }
 

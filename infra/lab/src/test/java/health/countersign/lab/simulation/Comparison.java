@@ -13,11 +13,11 @@ final class Comparison {
     private final Map<String, List<String>> actual = new TreeMap<>();
 
     void expect(String key, String value) {
-        expected.computeIfAbsent(key, unused -> new ArrayList<>()).add(value);
+        expected.computeIfAbsent(key, _ -> new ArrayList<>()).add(value);
     }
 
     void found(String key, String value) {
-        actual.computeIfAbsent(key, unused -> new ArrayList<>()).add(value);
+        actual.computeIfAbsent(key, _ -> new ArrayList<>()).add(value);
     }
 
     /** Describes each key whose values differ. The order of a key's values does not matter, but their number does. */

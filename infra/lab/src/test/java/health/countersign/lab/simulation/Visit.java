@@ -59,7 +59,7 @@ final class Visit {
 
     /** A write-off brings in no money, so it must not create a credit if the debt has become smaller since. */
     private static void writeOff(Map<String, Long> debts, String debtor, long amount) {
-        debts.computeIfPresent(debtor, (unused, debt) -> debt - clamp(amount, debt));
+        debts.computeIfPresent(debtor, (_, debt) -> debt - clamp(amount, debt));
     }
 
     /** Divides the charge by the primary payer's current decisions, whichever ones the secondary payer has seen. */

@@ -9,6 +9,7 @@ import health.countersign.store.entry.FhirIdAndSearchIndex;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ final class DirectoryChangeSelector {
                         });
             }
         }
-        return selected;
+        return Collections.unmodifiableMap(selected);
     }
 
     private static Stream<FhirReference> references(byte[] resource) {

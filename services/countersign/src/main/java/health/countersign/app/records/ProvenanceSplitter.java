@@ -45,6 +45,6 @@ final class ProvenanceSplitter {
             }
             parts.add(part);
         }
-        return parts;
+        return List.copyOf(parts);
     }
 }

@@ -58,7 +58,7 @@ class ProvenPackTest {
     }
 
     /** A way to tamper with the pack, and the error code that verification must report for it. */
-    private record Forgery(String code, String name, Consumer<InMemoryPackEditor> forge) {
+    record Forgery(String code, String name, Consumer<InMemoryPackEditor> forge) {
         @Override
         public String toString() {
             return name;

@@ -26,6 +26,10 @@ class ImportRetryTest {
 
     @Test
     void givesUpAfterTheTimeoutAndBacksOffUntilThen() {
+        assertBackoffUntilTimeout();
+    }
+
+    private void assertBackoffUntilTimeout() {
         Future<Response> result = retry.task(() -> Future.failedFuture("refused"), Response::status)
                 .get();
 
@@ -56,7 +60,7 @@ class ImportRetryTest {
 
     @Test
     void laterRequestsDoNotWaitForTheTimeoutAgain() {
-        givesUpAfterTheTimeoutAndBacksOffUntilThen();
+        assertBackoffUntilTimeout();
         delays.clear();
 
         assertThat(retry.task(() -> Future.failedFuture("refused"), Response::status)

@@ -161,7 +161,7 @@ final class SectionNarrative {
         String wanted = NarrativeRow.normalize(name);
         List<IndexedRow> rows = words(wanted)
                 .map(word -> rowsByWord.getOrDefault(word, List.of()))
-                .min(Comparator.comparing(List::size))
+                .min(Comparator.comparingInt(List::size))
                 .filter(candidates -> candidates.size() <= MAX_CANDIDATES && wanted.length() >= MIN_NAME_LENGTH)
                 .orElse(List.of())
                 .stream()

@@ -276,7 +276,7 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
                     originals.size() == subjects.size() ? Optional.of(originals.get(steps.size())) : Optional.empty();
             steps.add(() -> deliverForPatient(update, original, server));
         }
-        return steps;
+        return List.copyOf(steps);
     }
 
     private Future<DeliveryResult> deliverForPatient(

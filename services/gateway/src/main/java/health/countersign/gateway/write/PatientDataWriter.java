@@ -235,7 +235,7 @@ public record PatientDataWriter(
     /** Returns the ids of the specimens of stored results, if the message has not found them. It may mean others. */
     private Set<String> missingSpecimens(List<ObjectNode> found) {
         if (subject.entries().stream().allMatch(entry -> entry.specimenType().isEmpty())) {
-            return Set.of();
+            return new LinkedHashSet<>();
         }
         Set<String> known = found.stream().map(UpdateBundleBuilder::path).collect(Collectors.toSet());
         return found.stream()

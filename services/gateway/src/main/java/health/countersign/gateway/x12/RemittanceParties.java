@@ -38,7 +38,7 @@ record RemittanceParties(Loop stated, Payer payer, String payeeName, String npi)
         String phone = limiter.fit(known.phone().orElse(""), MAX_PHONE, "the payer's phone number");
         segments.add(Segment.of("PER", "BL", name, phone.isEmpty() ? "" : "TE", phone));
         segments.add(Segment.of("N1", "PE", limiter.fit(payeeName, MAX_NAME, "the payee's name"), "XX", npi));
-        return segments;
+        return List.copyOf(segments);
     }
 
     private static List<Segment> address(PayerAddress address, TextLimiter limiter) {

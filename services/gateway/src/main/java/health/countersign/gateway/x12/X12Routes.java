@@ -28,15 +28,14 @@ public final class X12Routes {
     /** Sends the response, or the problem that corresponds to its failure. */
     public static void respond(RoutingContext context, Future<ApiResponse> pending) {
         pending.compose(response -> response.send(context)).onFailure(failure -> {
-            if (failure instanceof JournalException) {
-                context.fail(Problems.unavailable("The gateway " + failure.getMessage() + "."));
-            } else if (failure instanceof UnavailableException) {
-                context.fail(Problems.unavailable(failure.getMessage()));
-            } else if (failure instanceof X12Exception) {
-                context.fail(new ProblemException(422, "x12-unreadable", "Not a valid X12 file", failure.getMessage()));
-            } else {
-                context.fail(failure);
-            }
+            context.fail(
+                    switch (failure) {
+                        case JournalException _ -> Problems.unavailable("The gateway " + failure.getMessage() + ".");
+                        case UnavailableException _ -> Problems.unavailable(failure.getMessage());
+                        case X12Exception _ ->
+                            new ProblemException(422, "x12-unreadable", "Not a valid X12 file", failure.getMessage());
+                        default -> failure;
+                    });
         });
     }
 

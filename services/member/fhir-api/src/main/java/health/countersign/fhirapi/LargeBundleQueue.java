@@ -65,6 +65,7 @@ final class LargeBundleQueue<T> {
     }
 
     /** Returns a future that succeeds when the request is planned. Its value is the request's eventual result. */
+    @SuppressWarnings("ReferenceEquality") // Only the same instance may match.
     private Future<Future<T>> start(Request request, Cancellation cancellation, Function<Runnable, Future<T>> work) {
         Promise<Void> planned = Promise.promise();
         Started<T> running = new Started<>(request, cancellation, work.apply(planned::tryComplete));

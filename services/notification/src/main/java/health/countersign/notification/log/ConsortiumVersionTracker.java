@@ -50,7 +50,7 @@ public final class ConsortiumVersionTracker {
         List<Optional<Digest>> witnessed = amendments.witnessedEpoch().all().stream()
                 .map(ConsortiumVersionTracker::fingerprint)
                 .toList();
-        all.sort(Comparator.comparing(epochContext -> -witnessed.indexOf(fingerprint(epochContext.epoch()))));
+        all.sort(Comparator.comparingInt(epochContext -> -witnessed.indexOf(fingerprint(epochContext.epoch()))));
         agreed = List.copyOf(all);
     }
 

@@ -103,22 +103,21 @@ record EventVerifier(Consortium consortium, ConsortiumVersionTracker versions, S
     private Optional<VerifiedEvent> authenticate(VerifiedEvent candidate) {
         Event event = candidate.event();
         Optional<VerifiedEvent> logged = Optional.of(candidate);
-        if (event instanceof ProposalSubmitted submitted) {
-            return verifyProposal(candidate, submitted.proposal());
-        } else if (event instanceof BatchDrafted drafted) {
-            return versions.agreed().stream()
-                    .flatMap(epochContext -> verifyDraft(candidate, drafted, epochContext).stream())
-                    .findFirst();
-        } else if (event instanceof ApprovalGiven given) {
-            return logged.filter(
-                    v -> inAnyVersion(epochContext -> epochContext.validator().hasValidSignature(given.approval())));
-        } else if (event instanceof ApprovalRefused refused) {
-            return logged.filter(
-                    v -> inAnyVersion(epochContext -> epochContext.validator().hasValidSignature(refused.refusal())));
-        } else if (event instanceof BatchSealed sealed) {
-            return logged.filter(v -> isValidSeal(sealed.seal(), Organization.Keys::seal));
-        }
-        return logged;
+        return switch (event) {
+            case ProposalSubmitted submitted -> verifyProposal(candidate, submitted.proposal());
+            case BatchDrafted drafted ->
+                versions.agreed().stream()
+                        .flatMap(epochContext -> verifyDraft(candidate, drafted, epochContext).stream())
+                        .findFirst();
+            case ApprovalGiven given ->
+                logged.filter(v ->
+                        inAnyVersion(epochContext -> epochContext.validator().hasValidSignature(given.approval())));
+            case ApprovalRefused refused ->
+                logged.filter(v ->
+                        inAnyVersion(epochContext -> epochContext.validator().hasValidSignature(refused.refusal())));
+            case BatchSealed sealed -> logged.filter(v -> isValidSeal(sealed.seal(), Organization.Keys::seal));
+            default -> logged;
+        };
     }
 
     private boolean inAnyVersion(Predicate<EpochTransactionRules> condition) {

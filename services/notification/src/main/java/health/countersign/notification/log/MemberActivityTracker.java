@@ -30,16 +30,14 @@ public final class MemberActivityTracker {
     }
 
     private static Optional<OrganizationId> actor(VerifiedEvent verified) {
-        if (verified.event() instanceof ProposalSubmitted submitted) {
-            return Optional.of(submitted.proposal().header().author());
-        } else if (verified.event() instanceof ApprovalGiven given) {
-            return Optional.of(given.approval().organization());
-        } else if (verified.event() instanceof ApprovalRefused refused) {
-            return Optional.of(refused.refusal().organization());
-        }
-        return verified.event() instanceof BatchSealed sealed
-                ? Optional.of(sealed.seal().organization())
-                : Optional.empty();
+        return switch (verified.event()) {
+            case ProposalSubmitted submitted ->
+                Optional.of(submitted.proposal().header().author());
+            case ApprovalGiven given -> Optional.of(given.approval().organization());
+            case ApprovalRefused refused -> Optional.of(refused.refusal().organization());
+            case BatchSealed sealed -> Optional.of(sealed.seal().organization());
+            default -> Optional.empty();
+        };
     }
 
     /** Returns the time of the organization's last activity. Empty if it has had none since {@link #since}. */

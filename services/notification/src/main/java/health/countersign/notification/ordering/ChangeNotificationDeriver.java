@@ -191,7 +191,7 @@ public final class ChangeNotificationDeriver {
         for (int i = 0; i < responses.size(); i++) {
             emitted.addAll(apply(responses.get(i).at(verified.position().nth(i + 1)), frontier));
         }
-        return emitted;
+        return List.copyOf(emitted);
     }
 
     private List<Notification> onResponse(VerifiedEvent verified, ReviewResponse response) {
@@ -219,7 +219,7 @@ public final class ChangeNotificationDeriver {
                     batch.changes().get(i), lifecycle -> lifecycle.onSealed(nth, batch.position(), batch.signers())));
         }
         batch.markNotified();
-        return emitted;
+        return List.copyOf(emitted);
     }
 
     private List<Notification> update(ChangeId change, Function<NotifiedStepTracker, Optional<Notification>> step) {

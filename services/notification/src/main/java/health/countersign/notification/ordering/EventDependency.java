@@ -29,26 +29,25 @@ record EventDependency(Topic topic, Object key) {
      */
     static Optional<EventDependency> satisfiedBy(VerifiedEvent verified) {
         Event event = verified.event();
-        if (event instanceof ProposalSubmitted submitted) {
-            return Optional.of(
-                    new EventDependency(Topic.PROPOSALS, submitted.proposal().id()));
-        } else if (event instanceof ApprovalGiven given) {
-            return Optional.of(
-                    response(given.approval().change(), given.approval().organization()));
-        } else if (event instanceof ApprovalRefused refused) {
-            return Optional.of(
-                    response(refused.refusal().change(), refused.refusal().organization()));
-        } else if (event instanceof ProposalEndorsed endorsed) {
-            return Optional.of(
-                    new EventDependency(Topic.OUTCOMES, endorsed.subject().change()));
-        } else if (event instanceof BatchDrafted drafted) {
-            return Optional.of(
-                    new EventDependency(Topic.BATCHES, drafted.batch().message()));
-        } else if (event instanceof BatchSealed sealed) {
-            return Optional.of(
-                    new EventDependency(Topic.SEALS, sealed.seal().batch().seq()));
-        }
-        return Optional.empty();
+        return switch (event) {
+            case ProposalSubmitted submitted ->
+                Optional.of(new EventDependency(
+                        Topic.PROPOSALS, submitted.proposal().id()));
+            case ApprovalGiven given ->
+                Optional.of(response(given.approval().change(), given.approval().organization()));
+            case ApprovalRefused refused ->
+                Optional.of(
+                        response(refused.refusal().change(), refused.refusal().organization()));
+            case ProposalEndorsed endorsed ->
+                Optional.of(
+                        new EventDependency(Topic.OUTCOMES, endorsed.subject().change()));
+            case BatchDrafted drafted ->
+                Optional.of(new EventDependency(Topic.BATCHES, drafted.batch().message()));
+            case BatchSealed sealed ->
+                Optional.of(
+                        new EventDependency(Topic.SEALS, sealed.seal().batch().seq()));
+            default -> Optional.empty();
+        };
     }
 
     /**
@@ -64,30 +63,26 @@ record EventDependency(Topic topic, Object key) {
      */
     static List<EventDependency> of(VerifiedEvent verified, ChangeNotificationDeriver state) {
         Event event = verified.event();
-        if (event instanceof ApprovalGiven given) {
-            return proposals(List.of(given.approval().change()), state);
-        } else if (event instanceof ApprovalRefused refused) {
-            return proposals(List.of(refused.refusal().change()), state);
-        } else if (event instanceof BatchDrafted) {
-            return proposals(verified.batched(), state);
-        } else if (event instanceof BatchSealed sealed) {
-            return ofSeal(sealed.seal().batch().message(), state);
-        } else if (event instanceof ProposalEndorsed endorsed) {
-            return responses(endorsed.subject().change(), endorsed.approving(), state);
-        } else if (event instanceof ProposalRejected rejected) {
-            return rejected.rejection() instanceof Rejection.Refused refused
-                    ? responses(rejected.subject().change(), refused.refusing(), state)
-                    : proposals(List.of(rejected.subject().change()), state);
-        } else if (event instanceof ProposalExpired expired) {
-            return proposals(List.of(expired.subject().change()), state);
-        } else if (event instanceof ChangeCommitted committed) {
-            ChangeId change = committed.subject().change();
-            return state.lifecycle(change).map(NotifiedStepTracker::isSealed).orElse(true)
-                    ? proposals(List.of(change), state)
-                    : List.of(new EventDependency(
-                            Topic.SEALS, committed.position().seq()));
-        }
-        return List.of();
+        return switch (event) {
+            case ApprovalGiven given -> proposals(List.of(given.approval().change()), state);
+            case ApprovalRefused refused -> proposals(List.of(refused.refusal().change()), state);
+            case BatchDrafted _ -> proposals(verified.batched(), state);
+            case BatchSealed sealed -> ofSeal(sealed.seal().batch().message(), state);
+            case ProposalEndorsed endorsed -> responses(endorsed.subject().change(), endorsed.approving(), state);
+            case ProposalRejected rejected ->
+                rejected.rejection() instanceof Rejection.Refused refused
+                        ? responses(rejected.subject().change(), refused.refusing(), state)
+                        : proposals(List.of(rejected.subject().change()), state);
+            case ProposalExpired expired -> proposals(List.of(expired.subject().change()), state);
+            case ChangeCommitted committed -> {
+                ChangeId change = committed.subject().change();
+                yield state.lifecycle(change).map(NotifiedStepTracker::isSealed).orElse(true)
+                        ? proposals(List.of(change), state)
+                        : List.of(new EventDependency(
+                                Topic.SEALS, committed.position().seq()));
+            }
+            default -> List.of();
+        };
     }
 
     private static List<EventDependency> proposals(List<ChangeId> changes, ChangeNotificationDeriver state) {

@@ -124,7 +124,7 @@ final class WarningClassifier {
                 lost.add(lostValue(field, segment, value.peek()));
             }
         }
-        return lost;
+        return List.copyOf(lost);
     }
 
     /** Returns whether a segment is a deletion, or only repeats an entry as the context of the message. */

@@ -106,7 +106,7 @@ final class SummaryBundleBuilder {
         return signed.stream()
                 .flatMap(entry -> audience(entry.version()).stream())
                 .map(audience -> audience.level().code())
-                .max(Comparator.comparing(LEVELS::indexOf))
+                .max(Comparator.comparingInt(LEVELS::indexOf))
                 .orElse("N");
     }
 

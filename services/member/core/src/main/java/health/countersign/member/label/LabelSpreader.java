@@ -18,6 +18,7 @@ import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.RestrictedVersionFinder;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -74,7 +75,7 @@ public record LabelSpreader(LocalMember self, SqlSession session, Caller caller,
             EntryNode node = graph.nodeOf(write);
             effects.put(key, effect(node, affected.getOrDefault(node, List.of()), updates, notices));
         });
-        return effects;
+        return Collections.unmodifiableMap(effects);
     }
 
     private static LabelEffect effect(

@@ -399,7 +399,7 @@ public final class Reviewer {
                 currentResponse(session, change).ifPresent(responses::add);
             }
         }
-        return responses;
+        return List.copyOf(responses);
     }
 
     /**

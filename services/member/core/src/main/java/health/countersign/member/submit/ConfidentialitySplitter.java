@@ -47,7 +47,7 @@ public final class ConfidentialitySplitter {
                     .orElse(0);
             ordered.add(remaining.remove(next));
         }
-        return ordered;
+        return List.copyOf(ordered);
     }
 
     private static Submission part(Submission change, List<Content.Entry> entries, boolean isMostRestricted) {

@@ -195,7 +195,7 @@ final class ExportPlanner {
         if (included.stream().map(CurrentResourceVersion::version).anyMatch(incomplete::contains)) {
             warnings.add(ExportWarnings.attachmentMissing());
         }
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     /** Returns the directories as cards of the job, if it exports some of their entries with the patients. */

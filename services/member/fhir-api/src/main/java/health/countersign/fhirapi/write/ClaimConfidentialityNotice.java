@@ -12,6 +12,7 @@ import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.proposal.ProposalTable;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ record ClaimConfidentialityNotice(String code, String text) {
             entries.forEach(entry ->
                     notices.put(entry.name(), confidential(header.audience().orElseThrow())));
         }
-        return notices;
+        return Collections.unmodifiableMap(notices);
     }
 
     private static ClaimConfidentialityNotice confidential(RestrictedAudience audience) {

@@ -100,19 +100,18 @@ final class RowCodec {
     }
 
     private static void writeValue(JsonGenerator json, Object value) throws IOException {
-        if (value == null) {
-            json.writeNull();
-        } else if (value instanceof Integer || value instanceof Long) {
-            json.writeNumber(((Number) value).longValue());
-        } else if (value instanceof String text) {
-            json.writeString(text);
-        } else if (value instanceof byte[] bytes) {
-            json.writeStartObject();
-            json.writeBinaryField("base64", bytes);
-            json.writeEndObject();
-        } else {
-            throw new IOException(
-                    "a column has the unsupported type " + value.getClass().getName());
+        switch (value) {
+            case null -> json.writeNull();
+            case Integer _, Long _ -> json.writeNumber(((Number) value).longValue());
+            case String text -> json.writeString(text);
+            case byte[] bytes -> {
+                json.writeStartObject();
+                json.writeBinaryField("base64", bytes);
+                json.writeEndObject();
+            }
+            default ->
+                throw new IOException(
+                        "a column has the unsupported type " + value.getClass().getName());
         }
     }
 

@@ -63,7 +63,7 @@ final class EffectiveLinkResolver {
         edges(start).stream()
                 .sorted(Comparator.comparing((Edge edge) -> !edge.confirmed())
                         .thenComparing(edge -> !edge.exempt())
-                        .thenComparing(Edge::height)
+                        .thenComparingLong(Edge::height)
                         .thenComparing(Edge::card)
                         .thenComparing(Edge::other))
                 .forEach(this::apply);

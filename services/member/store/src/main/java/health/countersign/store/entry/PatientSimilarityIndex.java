@@ -66,7 +66,7 @@ public record PatientSimilarityIndex(SqlSession session) {
                 .mapToObj(from -> candidates.subList(from, Math.min(candidates.size(), from + CANDIDATES_PER_QUERY)))
                 .flatMap(batch -> compare(wanted, batch))
                 .sorted(Comparator.comparing((Hit hit) -> hit.match().grade())
-                        .thenComparing(hit -> -hit.match().score())
+                        .thenComparingDouble(hit -> -hit.match().score())
                         .thenComparing(hit -> hit.patient().version()))
                 .toList();
     }

@@ -176,7 +176,8 @@ public record ResourceRepository(SqlSession session) {
     public Optional<CardId> oldest(Collection<CardId> cards) {
         return cards.size() <= 1
                 ? cards.stream().findFirst()
-                : cards.stream().min(Comparator.comparing(this::openingHeight).thenComparing(CardId::value));
+                : cards.stream()
+                        .min(Comparator.comparingLong(this::openingHeight).thenComparing(CardId::value));
     }
 
     /**

@@ -96,7 +96,7 @@ final class DuplicateTestCheck<T> {
                 .sorted(Comparator.comparing(
                                 (PerformedTest<T> test) -> test.time().day())
                         .reversed()
-                        .thenComparing(test -> PerformedTest.TYPES.indexOf(test.type())))
+                        .thenComparingInt(test -> PerformedTest.TYPES.indexOf(test.type())))
                 .limit(MAX_RESULTS)
                 .toList();
         return results.isEmpty() ? checkDrafts(order) : Optional.of(describe(order, results, days));

@@ -79,7 +79,7 @@ final class SubstanceTable {
         return Stream.concat(salts.stream(), Stream.of("allergi"))
                 .filter(ending -> hasSuffix(key, ending))
                 .map(ending -> Spelling.fold(key.substring(0, key.length() - ending.length())))
-                .min(Comparator.comparing(String::length))
+                .min(Comparator.comparingInt(String::length))
                 .orElse(key);
     }
 
