@@ -711,7 +711,7 @@
         </dependency>
         <dependency>
           <groupId>com.squareup.okhttp3</groupId>
-          <artifactId>okhttp</artifactId>
+          <artifactId>okhttp-jvm</artifactId>
           <version>${okhttp.version}</version>
         </dependency>
         <dependency>
@@ -751,7 +751,7 @@
           <artifactId>hapi-fhir-structures-r4</artifactId>
           <version>${hapi-fhir.version}</version>
           <exclusions>
-            <!-- HAPI downloads nothing, and the BigchainDB driver uses an older OkHttp with other coordinates. -->
+            <!-- HAPI downloads nothing. -->
             <exclusion>
               <groupId>com.squareup.okhttp3</groupId>
               <artifactId>*</artifactId>

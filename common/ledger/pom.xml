@@ -50,7 +50,7 @@
     <!-- Maintained versions of the libraries that the BigchainDB driver loads. -->
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>okhttp</artifactId>
+      <artifactId>okhttp-jvm</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

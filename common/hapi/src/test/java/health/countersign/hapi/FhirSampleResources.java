@@ -64,16 +64,23 @@ final class FhirSampleResources {
     static Map<String, JsonNode> accepted() throws IOException {
         Map<String, JsonNode> cases = new TreeMap<>();
         for (JsonNode test : hl7("manifest.json").get("test-cases")) {
-            JsonNode outcome = test.at("/java/outcome");
             String file = test.path("file").asText();
-            if (test.path("version").asText().startsWith("4.0")
-                    && file.endsWith(".json")
-                    && outcome.isObject()
-                    && outcome.findValuesAsText("severity").stream().noneMatch(Set.of("error", "fatal")::contains)) {
+            // These options make the validator accept invalid resources.
+            boolean isLenient = test.has("validateContains") || test.has("matchetype");
+            boolean isR4Json = test.path("version").asText().startsWith("4.0") && file.endsWith(".json");
+            if (isR4Json && !isLenient && hasNoErrors(test)) {
                 cases.put(file, hl7(file));
             }
         }
         return cases;
+    }
+
+    /** Returns whether the corpus has an outcome of the Java validator for this case, and it has no errors. */
+    private static boolean hasNoErrors(JsonNode test) throws IOException {
+        String outcome = "outcomes/" + test.path("java").asText();
+        return test.path("java").isTextual()
+                && FhirSampleResources.class.getResource(HL7 + "validator/" + outcome) != null
+                && hl7(outcome).findValuesAsText("severity").stream().noneMatch(Set.of("error", "fatal")::contains);
     }
 
     private static JsonNode hl7(String file) throws IOException {

@@ -35,9 +35,6 @@ class FhirSampleResourcesTest {
     void acceptsCasesThatHl7ValidatorAccepts() throws IOException {
         Map<String, JsonNode> cases = FhirSampleResources.accepted();
 
-        // Exclude this invalid case: it has three dots in place of base64 data.
-        assertThat(cases.remove("parameters-attachment.json")).isNotNull();
-
         assertThat(cases)
                 .hasSizeGreaterThan(60)
                 .allSatisfy((file, resource) ->

@@ -63,8 +63,8 @@ class NetworkSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "PROXY_URL, proxy.example:3128, 'url' such as",
-        "PROXY_URL, https://proxy.example, 'url' such as",
+        "PROXY_URL, proxy.example:3128, '''url'' such as'",
+        "PROXY_URL, https://proxy.example, '''url'' such as'",
         "PROXY_URL, http://me:hunter2@proxy.example, put credentials in",
         "PROXY_PASSWORD, hunter2, both 'user' and 'password'",
         "PROXY_EXCEPT, db.example:5432, without a scheme or a port",

@@ -55,7 +55,8 @@ public record NodeJsModuleRunner(Path directory) {
     public String run(String script, List<String> arguments) {
         Path node = TestPrerequisiteCheck.require(
                 () -> ExecutableLocator.require("node", "Node 26 or newer (https://nodejs.org)"));
-        List<String> command = new ArrayList<>(List.of(node.toString(), script));
+        // Node would warn about the page's use of localStorage, in the middle of the script's output.
+        List<String> command = new ArrayList<>(List.of(node.toString(), "--no-experimental-webstorage", script));
         command.addAll(arguments);
         return CommandRunner.run(directory, Map.of(), command, "");
     }
