@@ -12,24 +12,25 @@ const MAX_SIDE_PIXELS = 2400;
 
 /**
  * @param {Uint8Array} bytes
- * @param {() => void} onMissingFont is called if the PDF needs a character map, which the service does not provide
+ * @param {() => void} onMissingFont is called if a font cannot be loaded. The service provides no character maps.
  */
 async function open(bytes, onMissingFont) {
   const pdfjs = await import(`${LIBRARY}pdf.js`);
   pdfjs.GlobalWorkerOptions.workerSrc = `${LIBRARY}pdf.worker.js`;
   return pdfjs.getDocument({
     data: bytes.slice(), // pdf.js takes the buffer away, and the download needs it too.
-    isEvalSupported: false,
     enableXfa: false,
     useWasm: false,
     useSystemFonts: false,
     stopAtErrors: true,
     wasmUrl: LIBRARY,
-    standardFontDataUrl: LIBRARY,
-    CMapReaderFactory: class {
-      async fetch() {
+    BinaryDataFactory: class {
+      /** @param {{kind: string, filename: string}} request */
+      async fetch({ kind, filename }) {
+        const response = kind === 'cMapUrl' ? null : await fetch(LIBRARY + filename);
+        if (response?.ok) return new Uint8Array(await response.arrayBuffer());
         onMissingFont();
-        throw new Error('Character maps are not available');
+        throw new Error(`${filename} is not available`);
       }
     },
   });

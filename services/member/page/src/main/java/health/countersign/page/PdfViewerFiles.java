@@ -34,6 +34,7 @@ final class PdfViewerFiles {
     private static final Map<String, String> SCRIPTS = Map.of(
             "pdf.js", "legacy/build/pdf.min.mjs",
             "pdf.worker.js", "legacy/build/pdf.worker.min.mjs",
+            "jbig2_nowasm_fallback.js", "wasm/jbig2_nowasm_fallback.js",
             "openjpeg_nowasm_fallback.js", "wasm/openjpeg_nowasm_fallback.js");
 
     private static final Map<String, WebFile> LOADED = new ConcurrentHashMap<>();

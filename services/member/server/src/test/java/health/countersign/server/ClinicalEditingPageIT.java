@@ -53,6 +53,30 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
             trailer <</Root 1 0 R>>
             """ + "%" + "x".repeat(300_000) + "\n%%EOF\n").getBytes(UTF_8);
 
+    /** A black page as a fax machine encodes it, and a page whose font needs a Japanese character map. */
+    private static final byte[] FAX_PDF = """
+            %PDF-1.4
+            1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
+            2 0 obj <</Type/Pages/Kids[3 0 R 4 0 R]/Count 2/MediaBox[0 0 400 200]/Resources<</XObject<</I 7 0 R>>
+              /Font<</F<</Type/Font/Subtype/Type0/BaseFont/HeiseiMin-W3/Encoding/UniJIS-UCS2-H/DescendantFonts[
+              <</Type/Font/Subtype/CIDFontType0/BaseFont/HeiseiMin-W3/FontDescriptor<</FontName/HeiseiMin-W3/Flags 6>>
+              /CIDSystemInfo<</Registry(Adobe)/Ordering(Japan1)/Supplement 2>>>>]>>>>>>>> endobj
+            3 0 obj <</Type/Page/Parent 2 0 R/Contents 5 0 R>> endobj
+            4 0 obj <</Type/Page/Parent 2 0 R/Contents 6 0 R>> endobj
+            5 0 obj <</Length 25>> stream
+            400 0 0 200 0 0 cm /I Do
+            endstream endobj
+            6 0 obj <</Length 34>> stream
+            BT /F 24 Tf 20 99 Td <9AA8> Tj ET
+            endstream endobj
+            7 0 obj <</Subtype/Image/Width 8/Height 8/BitsPerComponent 1/ColorSpace/DeviceGray/Length 10
+              /Filter[/ASCIIHexDecode/CCITTFaxDecode]/DecodeParms[null<</K -1/Columns 8/Rows 8/BlackIs1 true>>]>> stream
+            FF001001>
+            endstream endobj
+            trailer <</Root 1 0 R>>
+            %%EOF
+            """.getBytes(UTF_8);
+
     private static final String HAS_INK = """
         (canvas) => canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data
             .some((value, index) => index % 4 === 0 && value < 50)""";
@@ -254,6 +278,19 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
 
         assertThat(dialog()).containsText("The file differs from the file that its author signed");
         assertThat(dialog()).containsText("That does not cover content that is not shown here.");
+    }
+
+    @Test
+    void faxIsDrawnAndAMissingCharacterMapIsReported() {
+        commit(HOST, card, document(attachment("application/pdf", FAX_PDF)));
+        openTab("documents");
+
+        page.locator(".document-row > button").click();
+
+        assertThat(dialog().locator("canvas").evaluate(HAS_INK)).isEqualTo(true);
+        assertThat(dialog()).not().containsText("Parts of this page cannot be shown.");
+        click("Next");
+        assertThat(dialog()).containsText("Parts of this page cannot be shown.");
     }
 
     @Test
