@@ -974,6 +974,12 @@
           <version>${archunit.version}</version>
         </dependency>
         <dependency>
+          <!-- HAPI uses this module too. It must have the same version as its extensions. -->
+          <groupId>org.commonmark</groupId>
+          <artifactId>commonmark</artifactId>
+          <version>${commonmark.version}</version>
+        </dependency>
+        <dependency>
           <groupId>org.commonmark</groupId>
           <artifactId>commonmark-ext-gfm-tables</artifactId>
           <version>${commonmark.version}</version>
