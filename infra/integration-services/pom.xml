@@ -23,7 +23,7 @@
   </properties>
 
   <dependencies>
-    <!-- The modules whose tests run here. -->
+    <!-- The modules whose tests run here, in this order. Kafka's come last, because their brokers run until the end. -->
     <dependency>
       <groupId>health.countersign</groupId>
       <artifactId>countersign-platform</artifactId>
@@ -176,6 +176,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <runOrder>filesystem</runOrder>
           <dependenciesToScan>
             <dependency>health.countersign:countersign-platform:test-jar</dependency>
             <dependency>health.countersign:countersign-embedded:test-jar</dependency>

@@ -115,6 +115,7 @@ class RepeatedImportTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
+            quoteCharacter = '"',
             value = {
                 "'subject':{'identifier':{'system':'urn:mrn','value':'777'}}; 777",
                 "'subject':{'display':'Gustav Beispiel'}; Gustav Beispiel",

@@ -144,7 +144,10 @@ class AuditLogIT extends MemberApiTestBase {
         link(patient, other);
         link(other, patient);
 
-        assertThat(writes(card)).containsExactly("write staff test", "link staff test");
+        // The service completes the first link itself if its task runs before the second one is committed.
+        assertThat(writes(card))
+                .filteredOn(write -> !write.equals("link service countersign"))
+                .containsExactly("write staff test", "link staff test");
         assertThat(searchAsAuditor("patient=Patient/" + patient).encode()).contains(card, otherCard);
     }
 
