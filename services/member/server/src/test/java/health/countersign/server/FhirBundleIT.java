@@ -1,5 +1,6 @@
 package health.countersign.server;
 
+import org.junit.jupiter.api.RepeatedTest;
 import static health.countersign.platform.http.JsonTemplates.at;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
@@ -214,6 +215,18 @@ class FhirBundleIT extends MemberApiTestBase {
 
     private static int total(String search) throws Exception {
         return (Integer) at(await(send(bundle("batch", get(search)))).bodyAsJsonObject(), "/entry/0/resource/total");
+    }
+
+    /** The ids of new cards are random, and must not decide which entry the error names. */
+    @RepeatedTest(10)
+    void aDividedTransactionNamesTheFirstEntryOfAnotherPatient() throws Exception {
+        HttpResponse<Buffer> divided = await(send(bundle(
+                "transaction",
+                post(urn(), person("First")),
+                post(urn(), person("Second")),
+                post(urn(), person("Third")))));
+
+        assertThat(expect(422, divided).bodyAsString()).contains("Bundle.entry[1].resource");
     }
 
     @Test

@@ -21,9 +21,11 @@ final class TransactionAtomicityCheck {
      * @param changes the changes into which the Bundle was split, each as a list of Bundle entry indexes
      */
     static Optional<Problem> of(List<List<Integer>> changes, Map<Integer, RequestedResourceWrite> writes) {
-        CardId card = writes.get(changes.get(0).get(0)).card();
-        Optional<List<Integer>> other = changes.stream()
-                .filter(change -> !writes.get(change.get(0)).card().equals(card))
+        // The changes are sorted by card id, but the error must follow the order of the Bundle.
+        List<Integer> entries = changes.stream().flatMap(List::stream).sorted().toList();
+        CardId card = writes.get(entries.getFirst()).card();
+        Optional<Integer> other = entries.stream()
+                .filter(entry -> !writes.get(entry).card().equals(card))
                 .findFirst();
         if (other.isPresent()) {
             return splitProblem(
@@ -34,14 +36,14 @@ final class TransactionAtomicityCheck {
         return changes.size() <= HeaderExtensions.MAX_GROUP
                 ? Optional.empty()
                 : splitProblem(
-                        changes.get(HeaderExtensions.MAX_GROUP),
+                        changes.get(HeaderExtensions.MAX_GROUP).getFirst(),
                         "The transaction is too large: it would be split into more than " + HeaderExtensions.MAX_GROUP
                                 + " changes. Each change holds up to " + ChangePartitioner.MAX_ENTRIES
                                 + " resources or 500 kB from one section of the record. Send the Bundle as a batch.");
     }
 
-    private static Optional<Problem> splitProblem(List<Integer> change, String text) {
+    private static Optional<Problem> splitProblem(int entry, String text) {
         Problem problem = Problem.of(422, "transaction-divided", "Transaction Bundle exceeds a limit", text);
-        return Optional.of(OperationOutcomeIssue.inBundle(problem, change.subList(0, 1)));
+        return Optional.of(OperationOutcomeIssue.inBundle(problem, List.of(entry)));
     }
 }
