@@ -23,6 +23,12 @@ final class ReleaseAb3dc195Assertions {
     private static final String PATIENT = "45a2b6c3-8a70-3ad7-9660-acd05e6c7955";
     private static final String FIRST_AUDIT_HASH = "45342a34769a4be57d9ae736fead213a3becfd2be6b96e02b6bfee161396d9e4";
 
+    /** The clinic read these during an emergency access, which ended a day after the snapshot was taken. */
+    private static final List<String> EMERGENCY_RESOURCES = List.of(
+            "Patient/31fbcd66-6197-4e34-b9c1-ab2f8f2d8ff4",
+            "Condition/d89765a4-d2dd-4b55-a937-f49ace8f1f7b",
+            "Consent/8c6de80f-f911-4203-9557-e9bb16df231d");
+
     private final ConsortiumDirectoryLayout files;
     private final ConsortiumClients clients;
     private final ReleasedSnapshot snapshot;
@@ -31,6 +37,7 @@ final class ReleaseAb3dc195Assertions {
         this.files = files;
         this.clients = clients;
         this.snapshot = new ReleasedSnapshot(files, clients);
+        snapshot.expectHidden(CLINIC, EMERGENCY_RESOURCES);
     }
 
     /** The expected amounts are those that release 0.5.0 reports for this data. */

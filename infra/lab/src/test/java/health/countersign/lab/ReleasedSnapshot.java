@@ -13,6 +13,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,6 +36,11 @@ final class ReleasedSnapshot {
     ReleasedSnapshot(ConsortiumDirectoryLayout files, ConsortiumClients clients) throws IOException {
         this.members = JSON.readTree(files.directory().resolve("snapshot.json").toFile());
         this.clients = clients;
+    }
+
+    /** Expects that a member no longer serves these resources, given as {@code Type/id}. */
+    void expectHidden(OrganizationId member, List<String> resources) {
+        ((ObjectNode) members.get(member.value())).remove(resources);
     }
 
     /** Asserts that each member serves the same resources as the release did, and no others of their types. */

@@ -14,7 +14,8 @@ class IndependenceTest {
     private static final Path SOURCES = Path.of("src/test/java/health/countersign/lab/simulation");
 
     /** The simulation's own package, and two test fixtures that use no code of the product either. */
-    private static final String ALLOWED = "import (static )?health.countersign.(lab.simulation.|lab.X12Text|processes.AdaptivePollInterval).*";
+    private static final String ALLOWED =
+            "import (static )?health.countersign.(lab.simulation.|lab.X12Text|processes.AdaptivePollInterval).*";
 
     @Test
     void simulationImportsNothingFromTheProduct() throws IOException {

@@ -1,6 +1,5 @@
 package health.countersign.server;
 
-import org.junit.jupiter.api.RepeatedTest;
 import static health.countersign.platform.http.JsonTemplates.at;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.await;
@@ -18,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests FHIR batch and transaction Bundles over HTTP. */
