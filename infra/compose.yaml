@@ -13,7 +13,7 @@
 # For trials only: inside the network, nothing uses TLS, and Kafka and the ledger require no authentication.
 
 x-broker: &broker
-  image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+  image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
   restart: unless-stopped
   mem_limit: 1g
   healthcheck:

@@ -91,7 +91,7 @@
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-otlp</artifactId>
       <exclusions>
-        <!-- This sender needs OkHttp 5, but the BigchainDB driver needs OkHttp 4. -->
+        <!-- Spans are exported with the HTTP client of the JDK. -->
         <exclusion>
           <groupId>io.opentelemetry</groupId>
           <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>

@@ -18,7 +18,7 @@ spec:
       enableServiceLinks: false # the broker takes every variable KAFKA_… for a setting
       containers:
         - name: kafka
-          image: countersign/kafka:4.3.1
+          image: countersign/kafka:4.4.0
           imagePullPolicy: IfNotPresent
           env:
             - {name: KAFKA_HEAP_OPTS, value: "-Xmx512m -XX:TieredStopAtLevel=1"}

@@ -9,7 +9,7 @@ import org.testcontainers.DockerClientFactory;
 
 /** Access to the local Docker engine, if there is one, and the names of the required images. */
 final class DockerEngine {
-    static final String KAFKA = "countersign/kafka:4.3.1";
+    static final String KAFKA = "countersign/kafka:4.4.0";
     static final String POSTGRES = "countersign/postgres:15";
     static final String LEDGER = "countersign/bigchaindb:2.2.2";
 

@@ -96,7 +96,7 @@ record ClientExampleProject(Path directory) {
     }
 
     private void compile() throws IOException, InterruptedException {
-        TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "apt-get install maven"));
+        TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "Maven 3.10 or newer"));
         Path buildRepository = Path.of(System.getProperty(
                 "localRepository",
                 Path.of(System.getProperty("user.home"), ".m2/repository").toString()));

@@ -22,7 +22,7 @@ import java.util.zip.GZIPInputStream;
 record SyntheaPatients(Path folder, Map<String, Long> counts) {
     /** Generates patients, living or deceased, with their records since birth. */
     static SyntheaPatients generateLifetimes(long seed, int patients, Path folder) throws IOException {
-        Path maven = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "apt-get install maven"));
+        Path maven = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "Maven 3.10 or newer"));
         CommandRunner.run(
                 Path.of("..", "synthea"),
                 maven.toString(),

@@ -64,7 +64,7 @@ final class KeycloakServer implements AutoCloseable {
     }
 
     private static Path install(Path directory) {
-        Path maven = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "apt-get install maven"));
+        Path maven = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "Maven 3.10 or newer"));
         // Run Maven in the project's directory, so that it uses the plugin version that the build pins.
         CommandRunner.run(
                 Path.of("").toAbsolutePath(),

@@ -81,7 +81,7 @@ class NightlyExportIT extends MemberApiTestBase {
 
     private static List<JsonObject> records() throws IOException {
         Path into = Files.createTempDirectory(directory, "synthea");
-        Path maven = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "apt-get install maven"));
+        Path maven = TestPrerequisiteCheck.require(() -> ExecutableLocator.require("mvn", "Maven 3.10 or newer"));
         CommandRunner.run(
                 RepositoryFiles.resolve(""),
                 maven.toString(),
