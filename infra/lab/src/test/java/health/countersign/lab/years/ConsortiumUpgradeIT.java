@@ -107,12 +107,11 @@ class ConsortiumUpgradeIT {
         startEarlierRelease("41ea2709", postgresDirectory);
         recordSharingRules();
         MemberApiDriver lab = consortium.driver("lab");
-        BackgroundSubmitter submitter = new BackgroundSubmitter(lab, lab.open());
-        load.put("lab", submitter);
+        startSubmitters(lab);
         awaitMoreChanges();
         KilledServiceScenario killed = new KilledServiceScenario(consortium, rollout, "lab");
         killed.kill();
-        submitter.close();
+        load.values().forEach(BackgroundSubmitter::close);
         WITH_POSTGRES_AND_GATEWAY.forEach(id -> rollout.stop(id, LabProgramKind.MEDICAL));
         FOUNDERS.forEach(id -> rollout.stop(id, LabProgramKind.VALIDATOR));
         rollout.stop("ward", LabProgramKind.NOTIFICATION);
@@ -126,7 +125,7 @@ class ConsortiumUpgradeIT {
         consortium.amend("ward", "", "clinic");
         consortium.awaitVersion("clinic");
 
-        submitter.accepted().forEach(lab::awaitCommitted);
+        load.get("lab").accepted().forEach(lab::awaitCommitted);
         assertGatewaysAndSharingRulesWork();
         consortium.succeed("verify --consortium @lab/consortium.json --ledger " + infrastructure.ledger());
     }
@@ -169,14 +168,19 @@ class ConsortiumUpgradeIT {
         MemberApiDriver ward = consortium.driver("ward");
         Subscription all = new Subscription(List.of(rollout.notification()), new JsonObject(), Subscription.NOW);
         await(EventStream.follow(vertx, all, () -> Future.succeededFuture(ward.token()), outcomes));
-        shared = ward.open();
+        startSubmitters(ward);
+        awaitMoreChanges();
+        assertOldClientsWork();
+        release.succeed(root, export("before.zip"));
+    }
+
+    /** Opens a card, to which every organization then keeps writing. */
+    private void startSubmitters(MemberApiDriver opener) {
+        shared = opener.open();
         for (String id : FOUNDERS) {
             consortium.driver(id).awaitEntries(shared, shared.patient());
             load.put(id, new BackgroundSubmitter(consortium.driver(id), shared));
         }
-        awaitMoreChanges();
-        assertOldClientsWork();
-        release.succeed(root, export("before.zip"));
     }
 
     private void upgradeValidatorsAndWard() throws IOException {
