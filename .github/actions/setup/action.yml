@@ -16,7 +16,7 @@ runs:
       run: |
         cd "$RUNNER_TEMP"
         curl --fail --silent --show-error --location --retry 3 --output maven.tar.gz \
-          "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$VERSION/apache-maven-$VERSION-bin.tar.gz"
+          "https://archive.apache.org/dist/maven/maven-3/$VERSION/binaries/apache-maven-$VERSION-bin.tar.gz"
         echo "$SHA512  maven.tar.gz" | sha512sum --check
         tar --extract --file maven.tar.gz
         echo "$PWD/apache-maven-$VERSION/bin" >>"$GITHUB_PATH"
