@@ -1,6 +1,6 @@
 // Reads an AllergyIntolerance. A statement such as "No known allergies" is not an allergy.
 
-import { codesIn, formatCode, formatConcept, formatConcepts, HL7, isStated, realCodings, systemOf } from './datatypes.js';
+import { codesIn, formatCode, formatConcept, formatConcepts, HL7, isStated, realCodings, SNOMED, systemOf } from './datatypes.js';
 import { displayText, distinct, extension, join, lookup, many, textOf } from './json.js';
 import { hasReaction, resolution } from './resolution.js';
 import { absenceStatement, modifiers } from './status.js';
@@ -25,6 +25,12 @@ const NOT_ASSESSED_TEXT = /^((unable to|cannot|could not) (assess|obtain)( aller
 
 /** These texts can also stand for an allergy to an unknown substance. */
 const UNKNOWN_TEXT = /^(unknown|not (known|recorded|documented)|no information( available)?|unbekannt)\.?$/i;
+
+/** "No anaphylaxis" and "non-anaphylactic" do not match. */
+const ANAPHYLAXIS = /(?<!\b(?:no|not|non|denies|without|keine|ohne)[ -])anaphyla/i;
+
+/** Anaphylaxis and anaphylactic shock in SNOMED CT. */
+const ANAPHYLAXIS_CODES = ['39579001', '735173007'];
 
 /** Every code of these systems names a substance or a product. */
 const SUBSTANCE_SYSTEMS = ['http://www.nlm.nih.gov/research/umls/rxnorm', 'http://www.whocc.no/atc', 'http://fdasis.nlm.nih.gov'];
@@ -55,6 +61,13 @@ const statesIgnorance = (allergy) => (isWordedAs(allergy.code, UNKNOWN_TEXT) ? a
 const codedSubstances = (concept) => (absenceStatement(concept)
   ? formatConcepts(realCodings(concept).filter((coding) => SUBSTANCE_SYSTEMS.includes(systemOf(coding))).map((coding) => ({ coding }))) : '');
 
+/** @type {(reaction: Json) => boolean} */
+const isSevere = (reaction) => reaction.severity === 'severe' || codesIn(reaction.manifestation, SNOMED).some((code) => ANAPHYLAXIS_CODES.includes(code))
+  || ANAPHYLAXIS.test(join(', ', [formatConcepts(reaction.manifestation), textOf(reaction.description)]));
+
+/** @type {(allergy: Json) => boolean} */
+const isHighRisk = (allergy) => allergy.criticality === 'high' || ANAPHYLAXIS.test(formatConcept(allergy.code)) || many(allergy.reaction).some(isSevere);
+
 /** @type {(reaction: Json, allergen: string) => string} */
 function formatReaction(reaction, allergen) {
   const substance = formatConcept(reaction.substance);
@@ -74,7 +87,7 @@ export function readAllergy(allergy, context) {
   const group = (isPast && 'past') || (isAbsence ? 'absent' : 'current');
   return {
     group,
-    severity: group === 'current' && (allergy.criticality === 'high' || many(allergy.reaction).some((reaction) => reaction.severity === 'severe')) ? 'critical' : undefined,
+    severity: group === 'current' && isHighRisk(allergy) ? 'critical' : undefined,
     labels: [
       label,
       hasEvidence && statesAbsence(allergy) && terms.uncertain(terms.absenceContradicted),

@@ -1,5 +1,6 @@
 // Reads what an allergy, a problem, a medication or a vaccination is about, so that equal facts can be recognized.
 
+import { toGeneric } from './brands.js';
 import { formatConcept, formatConcepts, isStated, realCodings, SNOMED, systemOf } from './datatypes.js';
 import { distinct, extension, join, lookup, many, textOf } from './json.js';
 import { recordedTime } from './recorded-time.js';
@@ -12,8 +13,9 @@ import { EXPOSURE_RISK, namingConcept, resolve } from './title.js';
 /**
  * @typedef {object} FactIdentity
  * @property {string[]} codes as `system|code`, with the most specific system first
- * @property {string[]} names in lower case. The name of a medication lacks its strength.
+ * @property {string[]} names in lower case. The name of a medication lacks its strength, and has no known brand.
  * @property {string} qualifier must be equal for two entries to describe one fact
+ * @property {string} writtenName the main name before its brands were replaced
  */
 
 const RXNORM = 'http://www.nlm.nih.gov/research/umls/rxnorm';
@@ -102,11 +104,13 @@ export function factIdentity(resource, reading, context) {
   const name = isMeaningful(concept, normalize(written)) ? normalize(isMedication ? reading.title : written) : '';
   const display = normalize(textOf(codings[0]?.display));
   const names = distinct([name, display !== name && isMeaningful(concept, display) && display]);
+  const bareNames = distinct(isMedication ? names.map(drugName) : names);
   const day = recordedTime(resource.occurrenceDateTime).day;
   const isComparable = resource.resourceType !== 'Immunization' || day.length === 10;
   return {
     codes: isComparable ? distinct(codings.map(codeOf)) : [],
-    names: isComparable ? distinct(isMedication ? names.map(drugName) : names) : [],
+    names: isComparable ? distinct(isMedication ? bareNames.map(toGeneric) : bareNames) : [],
+    writtenName: bareNames[0] ?? '',
     qualifier: join('|', [day, normalize(formatConcepts(resource.bodySite)), ...sides(resource), ...name.match(SIDE) ?? [], ...modifiers(resource), reading.group === 'absent' && 'absent']),
   };
 }

@@ -97,7 +97,7 @@ function combine(current, conflicts, labels) {
   const [{ reading, entry }] = current;
   const isMedication = entry.type.startsWith('Medication');
   const named = current.filter((each, index) => index === 0 || each.identity.names.length > 0);
-  const otherNames = groupBy(named, (each) => (isMedication ? each.identity.names[0] : normalize(each.reading.title))).slice(1).map(([first]) => first.reading.title);
+  const otherNames = groupBy(named, (each) => (isMedication ? each.identity.writtenName : normalize(each.reading.title))).slice(1).map(([first]) => first.reading.title);
   return {
     ...reading,
     group: isMedication && conflicts.includes('status') ? 'uncertain' : reading.group,

@@ -19,11 +19,15 @@ import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Set;
 
 /** Reads an AllergyIntolerance. A statement such as "No known allergies" is not an allergy. */
 final class AllergyReader {
     private static final String EXPOSURE_RISK =
             "http://hl7.org/fhir/StructureDefinition/allergyintolerance-substanceExposureRisk";
+
+    /** Anaphylaxis and anaphylactic shock in SNOMED CT. */
+    private static final Set<String> ANAPHYLAXIS_CODES = Set.of("39579001", "735173007");
 
     private AllergyReader() {}
 
@@ -78,8 +82,16 @@ final class AllergyReader {
 
     private static boolean isHighRisk(JsonNode allergy) {
         return text(allergy, "criticality").equals("high")
-                || many(allergy, "reaction").stream()
-                        .anyMatch(reaction -> text(reaction, "severity").equals("severe"));
+                || AllergyStatements.namesAnaphylaxis(formatConcept(allergy.path("code")))
+                || many(allergy, "reaction").stream().anyMatch(AllergyReader::isSevere);
+    }
+
+    private static boolean isSevere(JsonNode reaction) {
+        JsonNode symptoms = reaction.path("manifestation");
+        return text(reaction, "severity").equals("severe")
+                || codesIn(symptoms, Codings.SNOMED).stream().anyMatch(ANAPHYLAXIS_CODES::contains)
+                || AllergyStatements.namesAnaphylaxis(
+                        join(", ", formatConcepts(symptoms), text(reaction, "description")));
     }
 
     private static String formatReaction(JsonNode reaction, String allergen) {

@@ -17,7 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Recognizes allergy entries that name no allergen, but state that none is known or that nobody could find out. */
-final class AllergyStatements {
+public final class AllergyStatements {
+    /** "No anaphylaxis" and "non-anaphylactic" do not match. */
+    private static final Pattern ANAPHYLAXIS =
+            Pattern.compile("(?i)(?<!\\b(?:no|not|non|denies|without|keine|ohne)[ -])anaphyla");
+
     /** The exact texts with which systems that do not code allergies record that none is known. */
     private static final Pattern ABSENCE_TEXT = Pattern.compile(
             "(nk[defm]?a|none( known)?|n(o|il) known"
@@ -56,6 +60,11 @@ final class AllergyStatements {
             "http://www.nlm.nih.gov/research/umls/rxnorm", "http://www.whocc.no/atc", "http://fdasis.nlm.nih.gov");
 
     private AllergyStatements() {}
+
+    /** Returns whether a text names an anaphylaxis, and does not deny it. */
+    public static boolean namesAnaphylaxis(String text) {
+        return ANAPHYLAXIS.matcher(text).find();
+    }
 
     static boolean statesAbsence(JsonNode code) {
         return !StatusReader.absenceStatement(code).isEmpty() || isWordedAs(code, ABSENCE_TEXT, PARTIAL_ABSENCE_TEXT);

@@ -36,10 +36,11 @@ import java.util.stream.Stream;
  * The subject of an allergy, a problem, a medication or a vaccination, in a form that lets equal facts be recognized.
  *
  * @param codes as {@code system|code}, with the most specific system first
- * @param names in lower case. The name of a medication lacks its strength.
+ * @param names in lower case. The name of a medication lacks its strength, and has no known brand.
  * @param qualifier must be equal for two entries to describe one fact
+ * @param writtenName the main name before its brands were replaced, or an empty string
  */
-public record FactIdentity(List<String> codes, List<String> names, String qualifier) {
+public record FactIdentity(List<String> codes, List<String> names, String qualifier, String writtenName) {
     /** An amount with its unit, such as "5 mg" or "100 UNT/ML". */
     static final Pattern STRENGTH = Pattern.compile("(?<![\\w.,])(\\d[\\d.,]{0,15}) ?"
             + "(mg|mcg|µg|ug|g|ml|meq|units?|unt|iu|hr|actuat|%)(?![a-z])(/(?:ml|hr|actuat))?");
@@ -132,8 +133,12 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
                 SIDE.matcher(name).results().map(MatchResult::group).collect(Collectors.joining("|")),
                 when(reading.group() == Group.ABSENT, "absent"));
         return type.equals("Immunization") && !day.hasDay()
-                ? new FactIdentity(List.of(), List.of(), qualifier)
-                : new FactIdentity(distinct(texts(codings, FactIdentity::codeOf)), distinct(names), qualifier);
+                ? new FactIdentity(List.of(), List.of(), qualifier, "")
+                : new FactIdentity(
+                        distinct(texts(codings, FactIdentity::codeOf)),
+                        distinct(isMedication ? texts(names, BrandNames::toGeneric) : names),
+                        qualifier,
+                        firstOf(names));
     }
 
     /**
@@ -159,7 +164,7 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
         List<String> bare = names.isEmpty() && codes.isEmpty()
                 ? texts(codings, coding -> prefixed("|", text(coding, "code")))
                 : List.of();
-        return new FactIdentity(distinct(concat(codes, bare)), distinct(names), "");
+        return new FactIdentity(distinct(concat(codes, bare)), distinct(names), "", firstOf(names));
     }
 
     /** Returns whether a code, given as {@code system|code}, means the same to every organization. */

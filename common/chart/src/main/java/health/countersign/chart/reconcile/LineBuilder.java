@@ -159,7 +159,7 @@ final class LineBuilder {
         return Groups.firstOfEach(
                         named,
                         each -> each.isMedication()
-                                ? each.identity().name()
+                                ? each.identity().writtenName()
                                 : FactIdentity.normalize(each.reading().title()))
                 .stream()
                 .skip(1)

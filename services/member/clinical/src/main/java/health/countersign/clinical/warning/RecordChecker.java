@@ -4,13 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.chart.reading.Group;
 import health.countersign.chart.reading.ReadingContext;
 import health.countersign.chart.reading.ResourceReader;
+import health.countersign.chart.reading.Texts;
 import health.countersign.chart.reconcile.Reconciler;
 import health.countersign.chart.reconcile.RecordEntry;
+import health.countersign.chart.substance.SubstanceCatalog;
 import health.countersign.chart.warning.ClinicalWarning;
 import health.countersign.clinical.record.RecordEntryLoader;
 import health.countersign.clinical.record.RecordSubject;
 import health.countersign.clinical.warning.rules.Draft;
-import health.countersign.clinical.warning.rules.SubstanceCatalog;
 import health.countersign.clinical.warning.rules.WarningEvaluator;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -195,7 +196,10 @@ public final class RecordChecker {
         }
         return switch (draft.path(TYPE).asText()) {
             case "Observation" -> List.of();
-            case "ServiceRequest" -> TEST_TYPES;
+            case "ServiceRequest" ->
+                WarningEvaluator.mayGiveSubstance(draft)
+                        ? Texts.concat(TEST_TYPES, List.of(ALLERGY, "Condition"))
+                        : TEST_TYPES;
             case "Immunization" -> List.of(ALLERGY, "Condition");
             default -> MEDICATION_TYPES;
         };

@@ -1,6 +1,12 @@
 package health.countersign.clinical.warning.rules;
 
+import static health.countersign.chart.reading.Texts.concat;
+
 import health.countersign.chart.reading.DrugName;
+import health.countersign.chart.substance.DrugClass;
+import health.countersign.chart.substance.Ingredient;
+import health.countersign.chart.substance.Substance;
+import health.countersign.chart.substance.SubstanceCatalog;
 import health.countersign.chart.warning.ClinicalWarning;
 import health.countersign.chart.warning.Level;
 import health.countersign.chart.warning.WarningKind;
@@ -21,6 +27,8 @@ import java.util.stream.Stream;
 final class AllergyCheck<T> {
     /** A shorter word of an unknown name, such as "PM", identifies no product. */
     private static final int MIN_WORD_LENGTH = 4;
+
+    private static final String RELATIVES_NOT_KNOWN = "relatives-not-known";
 
     /** The prefixes by which the name of an enantiomer, a metabolite or a prodrug is derived from another name. */
     private static final Pattern DERIVATIVE = Pattern.compile("^(lisdex|dextro|dex|levo|lev|des|es|ar|fos|val)");
@@ -53,8 +61,8 @@ final class AllergyCheck<T> {
         }
     }
 
-    /** A match. {@code shared} names the common ingredient or class. */
-    private record Match<T>(Allergy<T> allergy, Relation relation, String shared) {
+    /** A match. {@code shared} names the common ingredient or class, and {@code note} explains a family. */
+    private record Match<T>(Allergy<T> allergy, Relation relation, String shared, String note) {
         Level level() {
             return switch (relation) {
                 case RELATED_CLASS -> allergy.isCritical() ? Level.WARNING : Level.INFO;
@@ -74,7 +82,7 @@ final class AllergyCheck<T> {
                 allergy -> allergy.allergen().has(Ingredient.Kind.VACCINE)
                         || allergy.allergen().ingredients().stream().anyMatch(catalog::isVaccineComponent));
         this.list = list;
-        this.notices = noticesOf(list, Collections.emptySet(), builder);
+        this.notices = noticesOf(Set.of(), Set.of());
     }
 
     /** Returns the reasons why no medication can be checked completely. */
@@ -82,10 +90,10 @@ final class AllergyCheck<T> {
         return notices;
     }
 
-    /** Returns the reasons that apply to one medication. An allergen that has matched it by name is not among them. */
+    /** Returns the reasons that apply to one medication. An allergen that has matched it is not among them. */
     List<ClinicalWarning<T>> noticesFor(Medication<T> medication) {
-        Set<Item<T>> matched = matchedByName(medication);
-        return matched.isEmpty() ? notices : noticesOf(list, matched, builder);
+        Set<Item<T>> matched = matchedBy(medication);
+        return matched.isEmpty() ? notices : noticesOf(matchedByName(medication), matched);
     }
 
     /** Returns whether a medication has the name or the code of an allergen that is not recognized. */
@@ -124,11 +132,53 @@ final class AllergyCheck<T> {
         List<Item<T>> candidates =
                 medication.substance().isRecognized() ? allergiesToPartners(medication) : drugAllergies;
         return noticeIfAny(
-                candidates.stream().filter(each -> !matched.contains(each)).toList(),
-                "substance-not-recognized",
-                "Allergy check not possible: " + item.shortTitle() + " is not recognized",
-                "The ingredients of " + item.title() + " are not all recognized, so the checks for allergies and"
-                        + " duplicates are incomplete. Compare the ingredients with these allergies:");
+                        candidates.stream()
+                                .filter(each -> !matched.contains(each))
+                                .toList(),
+                        "substance-not-recognized",
+                        "Allergy check not possible: " + item.shortTitle() + " is not recognized",
+                        "The ingredients of " + item.title() + " are not all recognized, so the checks for allergies"
+                                + " and duplicates are incomplete. Compare the ingredients with these allergies:")
+                .or(() -> checkClassification(medication));
+    }
+
+    /** Returns a notice if an imaging order may use a contrast medium to which the patient is allergic. */
+    Optional<ClinicalWarning<T>> checkUnstatedContrast(Medication<T> order) {
+        return noticeIfAny(
+                findMatches(order.substance())
+                        .map(match -> match.allergy().item())
+                        .distinct()
+                        .toList(),
+                "contrast-not-stated",
+                "Allergy check not possible: " + order.item().shortTitle() + " may use contrast",
+                order.item().title() + " does not state whether it uses a contrast medium. Compare its protocol with"
+                        + " these allergies:");
+    }
+
+    /** RxNorm knows the names of many drugs, but not their classes. */
+    private Optional<ClinicalWarning<T>> checkClassification(Medication<T> medication) {
+        Set<Item<T>> matched = matchedBy(medication);
+        List<Item<T>> others =
+                drugAllergies.stream().filter(each -> !matched.contains(each)).toList();
+        return medication.substance().ingredients().stream()
+                .filter(each -> !others.isEmpty() && !catalog.isClassified(each))
+                .findFirst()
+                .map(unknown -> builder.build(
+                        Finding.notChecked(
+                                Level.INFO,
+                                RELATIVES_NOT_KNOWN,
+                                "Allergy check incomplete: the class of "
+                                        + medication.item().shortTitle() + " is not known",
+                                "The drugs that are related to " + unknown.name()
+                                        + " are not known. Compare it with these allergies:"),
+                        others));
+    }
+
+    private Set<Item<T>> matchedBy(Medication<T> medication) {
+        Set<Item<T>> matched = Collections.newSetFromMap(new IdentityHashMap<>());
+        findMatches(contentOf(medication))
+                .forEach(match -> matched.add(match.allergy().item()));
+        return matched;
     }
 
     private Optional<ClinicalWarning<T>> noticeIfAny(
@@ -141,9 +191,7 @@ final class AllergyCheck<T> {
 
     /** Returns the allergies that only a further ingredient of an unknown brand would match. */
     private List<Item<T>> allergiesToPartners(Medication<T> medication) {
-        Set<Item<T>> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        findMatches(contentOf(medication))
-                .forEach(match -> seen.add(match.allergy().item()));
+        Set<Item<T>> seen = matchedBy(medication);
         return findMatches(catalog.possiblePartners(medication.substance()))
                 .map(match -> match.allergy().item())
                 .filter(seen::add)
@@ -180,9 +228,8 @@ final class AllergyCheck<T> {
             matches.addAll(find(ingredient.key(), Relation.SAME_INGREDIENT, ingredient.name()));
             matches.addAll(find(parentKey(ingredient), Relation.RELATED_SUBSTANCE, ingredient.name()));
             for (DrugClass each : ingredient.classes()) {
-                Relation relation = each.isFamily() ? Relation.RELATED_CLASS : Relation.SAME_CLASS;
                 matches.addAll(find(each.key(), Relation.CLASS_MEMBER, each.name()));
-                matches.addAll(find(memberKey(each), relation, each.name()));
+                matches.addAll(findOtherMembers(each));
             }
         }
         // If both are recognized, the other names are only remarks, such as a manufacturer.
@@ -196,7 +243,15 @@ final class AllergyCheck<T> {
 
     private List<Match<T>> find(String key, Relation relation, String shared) {
         return index.find(key)
-                .map(allergy -> new Match<>(allergy, relation, shared))
+                .map(allergy -> new Match<>(allergy, relation, shared, ""))
+                .toList();
+    }
+
+    private List<Match<T>> findOtherMembers(DrugClass drugClass) {
+        Relation relation = drugClass.isFamily() ? Relation.RELATED_CLASS : Relation.SAME_CLASS;
+        return index.find(memberKey(drugClass))
+                .filter(allergy -> !drugClass.isOnlyIfSevere() || allergy.isSevere())
+                .map(allergy -> new Match<>(allergy, relation, drugClass.name(), drugClass.note()))
                 .toList();
     }
 
@@ -211,8 +266,7 @@ final class AllergyCheck<T> {
             case RELATED_SUBSTANCE ->
                 " contains " + match.shared() + ", which is a form of the same drug as a recorded allergen.";
             case RELATED_CLASS ->
-                " and a recorded allergen belong to different classes of the " + match.shared()
-                        + ". A cross-reaction is uncommon, and depends on the side chain.";
+                " and a recorded allergen are both among the " + match.shared() + ". " + match.note();
         };
         String verb = switch (match.relation()) {
             case SAME_CLASS -> " is in the same class";
@@ -229,8 +283,7 @@ final class AllergyCheck<T> {
                 order.title() + relation);
     }
 
-    private static <T> List<ClinicalWarning<T>> noticesOf(
-            AllergyList<T> list, Set<Item<T>> matched, WarningBuilder<T> builder) {
+    private List<ClinicalWarning<T>> noticesOf(Set<Item<T>> matchedByName, Set<Item<T>> matched) {
         if (!list.isRecorded()) {
             Finding finding = Finding.notChecked(
                     Level.INFO,
@@ -240,6 +293,28 @@ final class AllergyCheck<T> {
                             + " allergies. Ask the patient, and record the answer.");
             return List.of(builder.build(finding, List.of()));
         }
+        return concat(unrecognizedAllergens(matchedByName), allergensWithUnknownRelatives(matched));
+    }
+
+    private List<ClinicalWarning<T>> allergensWithUnknownRelatives(Set<Item<T>> matched) {
+        List<Allergy<T>> found = list.allergies().stream()
+                .filter(allergy -> allergy.allergen().isRecognized()
+                        && !matched.contains(allergy.item())
+                        && !allergy.allergen().ingredients().stream().allMatch(catalog::knowsRelativesOf))
+                .toList();
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        Finding finding = Finding.notChecked(
+                found.stream().anyMatch(Allergy::isSevere) ? Level.WARNING : Level.INFO,
+                RELATIVES_NOT_KNOWN,
+                "Allergy check incomplete: the relatives of "
+                        + found.get(0).item().shortTitle() + " are not known",
+                "The drugs that are related to these allergens are not known, so compare them with each medication:");
+        return List.of(builder.build(finding, found.stream().map(Allergy::item).toList()));
+    }
+
+    private List<ClinicalWarning<T>> unrecognizedAllergens(Set<Item<T>> matched) {
         List<Item<T>> unknown = select(
                 list,
                 allergy -> allergy.mayBeToDrug()

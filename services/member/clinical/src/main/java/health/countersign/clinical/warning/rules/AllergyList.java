@@ -5,12 +5,16 @@ import static health.countersign.fhir.value.FhirJson.many;
 import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.AllergyStatements;
 import health.countersign.chart.reading.Group;
 import health.countersign.chart.reading.Severity;
 import health.countersign.chart.reading.StatedSubstances;
 import health.countersign.chart.reconcile.Line;
 import health.countersign.chart.reconcile.Reconciler;
 import health.countersign.chart.reconcile.RecordEntry;
+import health.countersign.chart.substance.Ingredient;
+import health.countersign.chart.substance.Substance;
+import health.countersign.chart.substance.SubstanceCatalog;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -34,8 +38,9 @@ record AllergyList<T>(List<Allergy<T>> allergies, boolean isRecorded) {
     private static final Set<String> ALLERGY_CODES =
             Set.of("91936005", "91939003", "293586001", "294505002", "294532003");
     /** A problem with these words counts if it names a known drug. */
-    private static final Pattern ALLERGY_NAME = Pattern.compile(
-            "(?i)allerg(y|ie|ic (to|reaction))|hypersensitivity|intolerance|anaphyla|angioedema|adverse reaction");
+    private static final Pattern ALLERGY_NAME =
+            Pattern.compile("(?i)allerg(y|ie|ic (to|reaction))|hypersensitivity|intolerance|anaphyla|angioedema"
+                    + "|adverse reaction|heparin.induced thrombocytopenia");
 
     /** A problem with these words also counts if its allergen is not recognized. */
     private static final Pattern NAMES_ALLERGEN = Pattern.compile("(?i)allerg(y|ie|ic (reaction )?to)");
@@ -46,6 +51,10 @@ record AllergyList<T>(List<Allergy<T>> allergies, boolean isRecorded) {
     private static final Pattern NOT_OWN_ALLERGY = Pattern.compile(
             "(?is)^(family\\b|(no|not|keine?)\\b(?!.*\\b(except|but|besides|apart from|other than|außer)\\b))");
 
+    /** Reactions after which even a distant relative of the allergen is reported. */
+    private static final Pattern SEVERE_REACTION = Pattern.compile("(?i)angio-?(o?e|ö)dem|stevens|\\bsjs\\b"
+            + "|epidermal necro|\\bdress\\b|dystoni|neuroleptic malignant|malignant hypertherm");
+
     /**
      * One allergy.
      *
@@ -53,7 +62,15 @@ record AllergyList<T>(List<Allergy<T>> allergies, boolean isRecorded) {
      */
     record Allergy<T>(Item<T> item, Substance allergen, boolean mayBeToDrug) {
         boolean isCritical() {
-            return item.reading().severity() == Severity.CRITICAL;
+            return item.reading().severity() == Severity.CRITICAL
+                    || (item.type().equals("Condition") && AllergyStatements.namesAnaphylaxis(item.title()));
+        }
+
+        boolean isSevere() {
+            return isCritical()
+                    || SEVERE_REACTION
+                            .matcher(item.title() + " " + item.reading().summary())
+                            .find();
         }
     }
 

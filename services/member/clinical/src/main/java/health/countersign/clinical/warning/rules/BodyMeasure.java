@@ -5,6 +5,7 @@ import static health.countersign.fhir.value.FhirJson.many;
 import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.DataFiles;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

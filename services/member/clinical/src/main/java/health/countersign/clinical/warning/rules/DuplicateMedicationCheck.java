@@ -7,6 +7,8 @@ import static health.countersign.chart.reading.Texts.texts;
 import static health.countersign.chart.reading.Texts.when;
 
 import health.countersign.chart.reading.Group;
+import health.countersign.chart.substance.Ingredient;
+import health.countersign.chart.substance.Substance;
 import health.countersign.chart.warning.ClinicalWarning;
 import health.countersign.chart.warning.Level;
 import health.countersign.chart.warning.WarningKind;

@@ -5,12 +5,15 @@ import static health.countersign.fhir.value.FhirJson.many;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.chart.reading.StatedSubstances;
+import health.countersign.chart.substance.Ingredient;
+import health.countersign.chart.substance.Substance;
+import health.countersign.chart.substance.SubstanceCatalog;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A medication entry or a vaccination, prepared for comparison.
+ * A medication entry, a vaccination or the substances of a procedure, prepared for comparison.
  *
  * @param substance the active content
  * @param excipients the inactive ingredients that the entry lists
@@ -46,6 +49,16 @@ record Medication<T>(
                         "request"));
     }
 
+    static <T> Medication<T> ofProcedure(Item<T> order, List<Ingredient> given) {
+        return new Medication<>(
+                order,
+                new Substance(List.of(), given, List.of(), true),
+                Substance.union(List.of(), true),
+                ApplicationSite.UNKNOWN,
+                Set.of(),
+                Set.of());
+    }
+
     static List<JsonNode> dosagesOf(JsonNode resource) {
         return concat(many(resource, "dosageInstruction"), many(resource, "dosage"));
     }
@@ -59,6 +72,7 @@ record Medication<T>(
 
     boolean isVaccine() {
         return item.type().equals("Immunization")
+                || substance.has(Ingredient.Kind.VACCINE)
                 || substance.codes().stream().anyMatch(code -> code.startsWith("cvx|"))
                 || VACCINE.matcher(item.title()).find();
     }

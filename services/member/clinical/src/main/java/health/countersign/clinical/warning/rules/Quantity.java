@@ -5,6 +5,7 @@ import static health.countersign.chart.reading.Texts.when;
 import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.chart.reading.DataFiles;
 import health.countersign.chart.reading.ResourceReader;
 import java.util.Locale;
 import java.util.Map;

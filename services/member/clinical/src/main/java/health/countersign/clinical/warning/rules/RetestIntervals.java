@@ -5,6 +5,7 @@ import static health.countersign.chart.reading.Texts.join;
 import static health.countersign.chart.reading.Texts.texts;
 
 import health.countersign.chart.reading.CodedName;
+import health.countersign.chart.reading.DataFiles;
 import health.countersign.chart.reading.DrugName;
 import java.util.HashMap;
 import java.util.List;
@@ -70,7 +71,7 @@ final class RetestIntervals {
 
     private static Map<String, ListedTest> load() {
         Map<String, ListedTest> tests = new HashMap<>();
-        DataFiles.read("tests.txt")
+        DataFiles.read(RetestIntervals.class, "tests.txt")
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> DataFiles.split(line, ";"))

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.chart.reading.ResourceReader;
 import health.countersign.chart.reconcile.Reconciler;
 import health.countersign.chart.reconcile.RecordEntry;
+import health.countersign.chart.substance.SubstanceCatalog;
 import health.countersign.chart.warning.ClinicalWarning;
 import health.countersign.chart.warning.Level;
 import health.countersign.chart.warning.WarningKind;
@@ -75,6 +76,11 @@ public final class WarningEvaluator<T> {
         return CheckScope.includes(resource);
     }
 
+    /** Returns whether a ServiceRequest may give the patient a substance, so that its check needs the allergies. */
+    public static boolean mayGiveSubstance(JsonNode order) {
+        return ProcedureCheck.appliesTo(order);
+    }
+
     /** Returns whether an Observation is a recent vital sign at an emergency threshold. */
     public static boolean isEmergency(RecordEntry<?> observation) {
         return findingsOf(observation).stream()
@@ -106,6 +112,9 @@ public final class WarningEvaluator<T> {
         }
         checkMedications(medications, drafts, warnings);
         checkTests(tests, warnings);
+        ProcedureCheck<T> procedures = new ProcedureCheck<>(() -> allergyCheck(allergiesAmong(drafts)), substances);
+        tests.forEach(
+                (position, order) -> warnings.set(position, concat(procedures.check(order), warnings.get(position))));
         return warnings.stream().map(WarningEvaluator::byUrgency).toList();
     }
 
@@ -127,8 +136,10 @@ public final class WarningEvaluator<T> {
                 .toList();
         if (!orders.isEmpty()) {
             DuplicateTestCheck<T> check = new DuplicateTestCheck<>(loader, orders, builder);
-            orders.forEach(order ->
-                    collector.accept(order, check.check(order, true).stream().toList()));
+            ProcedureCheck<T> procedures = new ProcedureCheck<>(() -> allergyCheck(List.of()), substances);
+            orders.forEach(order -> collector.accept(
+                    order,
+                    concat(procedures.check(order), check.check(order, true).stream().toList())));
         }
         checkLatestMeasurements(collector);
         return warnings;
@@ -157,12 +168,7 @@ public final class WarningEvaluator<T> {
                                         EntryKeys.nameOf(each.item().resource()))),
                         medications.values().stream())
                 .toList();
-        List<Item<T>> allergies = drafts.stream()
-                .filter(draft -> text(draft.resource(), "resourceType").equals("AllergyIntolerance")
-                        && !ResourceReader.isEnteredInError(draft.resource()))
-                .map(draft -> Item.<T>of(draft))
-                .toList();
-        MedicationChecks<T> checks = new MedicationChecks<>(allergyCheck(allergies), current, builder);
+        MedicationChecks<T> checks = new MedicationChecks<>(allergyCheck(allergiesAmong(drafts)), current, builder);
         medications.forEach((position, draft) -> warnings.set(
                 position,
                 concat(checks.checkDraft(draft, EntryKeys.overlap(storedKeys, draft.keys())), incompleteNotice())));
@@ -231,6 +237,14 @@ public final class WarningEvaluator<T> {
             recordChecks = new MedicationChecks<>(allergyCheck(List.of()), current, builder);
         }
         return recordChecks;
+    }
+
+    private List<Item<T>> allergiesAmong(List<Draft> drafts) {
+        return drafts.stream()
+                .filter(draft -> text(draft.resource(), "resourceType").equals("AllergyIntolerance")
+                        && !ResourceReader.isEnteredInError(draft.resource()))
+                .map(draft -> Item.<T>of(draft))
+                .toList();
     }
 
     private AllergyCheck<T> allergyCheck(List<Item<T>> drafts) {

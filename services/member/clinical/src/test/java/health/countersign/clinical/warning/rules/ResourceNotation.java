@@ -2,6 +2,7 @@ package health.countersign.clinical.warning.rules;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.chart.reading.DataFiles;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
@@ -72,6 +73,7 @@ final class ResourceNotation {
                         .put("system", HL7 + name)
                         .put("code", value);
             case "reaction" -> resource.withObject("/reaction").set("substance", concept(value));
+            case "symptom" -> resource.withObject("/reaction").set("manifestation", concept(value));
             case "site" -> resource.set("bodySite", concept(value));
             case "number" ->
                 resource.withObject("/identifier").put("system", "urn:orders").put("value", value);

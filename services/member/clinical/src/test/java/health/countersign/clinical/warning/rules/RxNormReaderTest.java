@@ -3,6 +3,7 @@ package health.countersign.clinical.warning.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.chart.substance.SubstanceCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class RxNormReaderTest {
         Files.writeString(
                 directory.resolve("RXNCONSO.RRF"),
                 concept(1, "IN", "amoxicillin")
-                        + concept(2, "BN", "Augmentin")
+                        + concept(2, "BN", "Clavulin")
                         + concept(3, "SCDC", "amoxicillin 500 MG")
                         + concept(4, "SCD", "amoxicillin 500 MG Oral Tablet")
                         + concept(5, "IN", "riluzole"));
@@ -36,10 +37,13 @@ class RxNormReaderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "order Augmentin, allergy Penicillin, allergy/same-class",
-        "order @rxnorm:4, allergy Augmentin, allergy/same-ingredient",
-        "order Riluzole, allergy Penicillin, none",
-        "order Zosyn, allergy Penicillin, not-checked/substance-not-recognized"
+        "order Clavulin, allergy Penicillin, allergy/same-class",
+        "order @rxnorm:4, allergy Clavulin, allergy/same-ingredient",
+        "order Riluzole, allergy NKDA, none",
+        "order Riluzole, allergy Riluzole, allergy/same-ingredient",
+        "order Riluzole, allergy Penicillin, not-checked/relatives-not-known",
+        "order Amoxicillin, allergy Riluzole, not-checked/relatives-not-known",
+        "order Tazocin, allergy Penicillin, not-checked/substance-not-recognized"
     })
     void recognizesBrandsAndProductCodes(String draft, String record, String expected) {
         WarningFixture fixture = new WarningFixture(record, SubstanceCatalog.withRxNorm(directory));

@@ -2,6 +2,7 @@ package health.countersign.clinical.warning.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.chart.reading.DataFiles;
 import health.countersign.chart.warning.ClinicalWarning;
 import health.countersign.chart.warning.Evidence;
 import health.countersign.chart.warning.Level;
@@ -10,12 +11,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class WarningEvaluatorTest {
     static List<String> cases() {
-        return Stream.of("cases.txt", "ehr-cases.txt")
-                .flatMap(file -> DataFiles.read(file).lines())
+        return Stream.of("cases.txt", "ehr-cases.txt", "hospital-cases.txt")
+                .flatMap(
+                        file -> DataFiles.read(WarningEvaluatorTest.class, file).lines())
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
     }
@@ -40,6 +43,27 @@ class WarningEvaluatorTest {
         assertThat(warning.summary()).contains("Penicillin G", "Amoxicillin", "Hospital B, Dec 26, 2026");
         assertThat(warning.detail()).contains("penicillins", "high risk", "recorded by Hospital B, Dec 26, 2026");
         assertThat(warning.evidence()).extracting(Evidence::date).containsExactly("2026-12-26");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "order Amoxicillin, allergy Ampicillin; symptom Anaphylaxis, CRITICAL",
+        "order Amoxicillin, problem Anaphylaxis due to ampicillin, CRITICAL",
+        "order Amoxicillin, allergy Ampicillin; symptom Rash without anaphylaxis, WARNING",
+        "order Metformin, allergy Sugammadex; symptom Anaphylaxis, WARNING",
+        "order Metformin, allergy Sugammadex; symptom Rash, INFO"
+    })
+    void raisesLevelAfterAnaphylaxis(String draft, String record, Level expected) {
+        assertThat(new WarningFixture(record).check(draft))
+                .extracting(ClinicalWarning::level)
+                .containsExactly(expected);
+    }
+
+    @Test
+    void marksOpenImagingOrderOnChart() {
+        WarningFixture record = new WarningFixture("allergy Iohexol && test CT chest with contrast; id scan");
+
+        assertThat(record.chart()).isEqualTo(Map.of("scan", "allergy/same-class"));
     }
 
     @Test
@@ -69,7 +93,7 @@ class WarningEvaluatorTest {
 
     @Test
     void reportsGapsOnceForWholeRecord() {
-        WarningFixture record = new WarningFixture("unasked && incomplete && order Coumadin");
+        WarningFixture record = new WarningFixture("unasked && incomplete && order Quorvex");
 
         assertThat(record.chart()).isEmpty();
         assertThat(record.evaluator().recordNotices())

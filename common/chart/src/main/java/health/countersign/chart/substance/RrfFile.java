@@ -1,4 +1,4 @@
-package health.countersign.clinical.warning.rules;
+package health.countersign.chart.substance;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -33,7 +33,7 @@ record RrfFile(Path path, int columns) {
 
     private String describe(String problem) {
         return "the RxNorm file " + path + " " + problem
-                + ". Unpack RxNorm's Current Prescribable Content into this directory";
+                + ". Install RxNorm's Current Prescribable Content with 'countersign install-rxnorm'";
     }
 
     /** {@code readLine} would hold a file without line breaks in memory. */

@@ -1,4 +1,4 @@
-package health.countersign.clinical.warning.rules;
+package health.countersign.chart.substance;
 
 import static health.countersign.chart.reading.Texts.texts;
 
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Removes the few phrases that name a substance only to exclude it, such as "instead of amoxicillin". A phrase applies
  * only at the end of a name, and only to one known substance. Every other text stays whole, and so causes a warning.
  */
-record NegationFilter(NameResolver resolver) {
+public final class NegationFilter {
     private static final String SUBSTANCE = "(\\p{L}[\\p{L} ]{1,40})";
     private static final String END = "\\)?\\.?$";
     private static final String REMARK = "(?:[(,;]| -) ?(?:(?:pt|pat|patient|patientin)\\.? )?";
@@ -30,8 +30,14 @@ record NegationFilter(NameResolver resolver) {
     /** These words can reverse a phrase that follows, as in "with, not instead of". */
     private static final Pattern REVERSAL = Pattern.compile("\\b(no|not|never|nicht|nie|kein\\p{L}{0,2})\\b");
 
+    private final NameResolver resolver;
+
+    NegationFilter(NameResolver resolver) {
+        this.resolver = resolver;
+    }
+
     /** Returns whether an entry has no code, and only texts such as "No known allergy to penicillin". */
-    boolean deniesAllergy(StatedSubstances stated) {
+    public boolean deniesAllergy(StatedSubstances stated) {
         return !stated.products().isEmpty()
                 && stated.products().stream()
                         .allMatch(concept -> concept.codes().isEmpty()
@@ -39,12 +45,12 @@ record NegationFilter(NameResolver resolver) {
     }
 
     /** Removes a tolerated substance from the names of an allergen. */
-    StatedSubstances filterAllergen(StatedSubstances stated) {
+    public StatedSubstances filterAllergen(StatedSubstances stated) {
         return filter(stated, ALLERGEN_REMARKS);
     }
 
     /** Removes an allergen or a replaced drug from the names of a medication. */
-    StatedSubstances filterMedication(StatedSubstances stated) {
+    public StatedSubstances filterMedication(StatedSubstances stated) {
         return filter(stated, MEDICATION_REMARKS);
     }
 

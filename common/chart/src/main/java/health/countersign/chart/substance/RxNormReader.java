@@ -1,4 +1,4 @@
-package health.countersign.clinical.warning.rules;
+package health.countersign.chart.substance;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package health.countersign.clinical.warning.rules;
+package health.countersign.chart.substance;
 
 import static health.countersign.chart.reading.Texts.join;
 import static health.countersign.chart.reading.Texts.texts;

@@ -1,4 +1,4 @@
-package health.countersign.clinical.warning.rules;
+package health.countersign.chart.substance;
 
 import java.util.List;
 import java.util.Set;
@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
  * @param names the keys of the names that the catalog does not know, such as brands
  * @param isRecognized whether {@code ingredients} is known to be complete
  */
-record Substance(List<String> codes, List<Ingredient> ingredients, List<String> names, boolean isRecognized) {
+public record Substance(List<String> codes, List<Ingredient> ingredients, List<String> names, boolean isRecognized) {
     /** Joins substances, and drops repeated codes, ingredients and names. */
-    static Substance union(List<Substance> all, boolean isRecognized) {
+    public static Substance union(List<Substance> all, boolean isRecognized) {
         return new Substance(
                 collect(all, Substance::codes),
                 collect(all, Substance::ingredients),
@@ -33,7 +33,7 @@ record Substance(List<String> codes, List<Ingredient> ingredients, List<String> 
     }
 
     /** Returns the keys of the active ingredients. An ATC code repeats a named ingredient, so it is left out. */
-    Set<String> activeKeys() {
+    public Set<String> activeKeys() {
         return ingredients.stream()
                 .filter(Ingredient::isActive)
                 .map(Ingredient::key)
@@ -41,7 +41,8 @@ record Substance(List<String> codes, List<Ingredient> ingredients, List<String> 
                 .collect(Collectors.toSet());
     }
 
-    boolean has(Ingredient.Kind kind) {
+    /** Returns whether an ingredient is of the given kind. */
+    public boolean has(Ingredient.Kind kind) {
         return ingredients.stream().anyMatch(ingredient -> ingredient.kind() == kind);
     }
 

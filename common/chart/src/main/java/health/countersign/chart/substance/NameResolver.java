@@ -1,4 +1,4 @@
-package health.countersign.clinical.warning.rules;
+package health.countersign.chart.substance;
 
 import static health.countersign.chart.reading.Texts.concat;
 import static health.countersign.chart.reading.Texts.distinct;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the substances in the name of a drug or an allergen. A name is recognized only if each of its words is
- * explained, so "Zosyn in dextrose" is not recognized although dextrose is known.
+ * explained, so an unknown brand "in dextrose" is not recognized although dextrose is known.
  *
  * @param rxNormNames the ingredients of RxNorm's ingredient and brand names, by their keys
  */
@@ -22,7 +22,11 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
     private static final int MAX_WORDS_PER_NAME = 6;
 
     /** "Acetaminophen #3" contains codeine. */
-    private static final Pattern FORMULA_NUMBER = Pattern.compile("(acetaminophen|apap) ?(#|no\\.?) ?[234]\\b");
+    private static final Pattern FORMULA_NUMBER =
+            Pattern.compile("(acetaminophen|apap|tylenol) ?(#|no\\.?) ?[234]\\b|tylenol [34](?=$| tab| po)");
+
+    /** The FDA appends four letters to the name of a biological product, as in "infliximab-dyyb". */
+    private static final Pattern BIOLOGIC_SUFFIX = Pattern.compile("(?<=mab|stim|cept|alfa)-[a-z]{4}\\b");
 
     private static final Pattern LEADING_NUMBER = Pattern.compile("^\\d[\\dx]*");
 
@@ -38,24 +42,24 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
     /**
      * A resolved name.
      *
-     * @param hasUnknownPart whether it lists a known and an unknown substance, as "penicillin and Bactrim" does
+     * @param hasUnknownPart whether it lists a known and an unknown substance, joined by "and" or a comma
      */
     record Result(Substance substance, boolean hasUnknownPart) {}
 
     Result resolve(String name) {
-        DrugName parsed = DrugName.parse(name);
+        String spelledOut = FORMULA_NUMBER.matcher(name).replaceAll("acetaminophen / codeine");
+        DrugName parsed = DrugName.parse(BIOLOGIC_SUFFIX.matcher(spelledOut).replaceAll(""));
         Substance main = resolveParts(parsed.parts());
         List<Substance> aliases =
                 parsed.aliases().stream().map(this::resolveParts).toList();
-        // One ingredient does not explain a brand, which can be a combination, as in "Percocet (oxycodone)".
+        // One ingredient does not explain a brand, which can be a combination.
         boolean isExplainedByAlias = main.ingredients().isEmpty()
                 && main.names().size() <= 1
                 && aliases.stream()
                         .anyMatch(alias -> alias.isRecognized()
                                 && alias.activeKeys().size() > (main.names().isEmpty() ? 0 : 1));
-        boolean mayHideDrug = FORMULA_NUMBER.matcher(name).find()
-                || (main.isOnlyFluid()
-                        && aliases.stream().anyMatch(alias -> !alias.names().isEmpty()));
+        boolean mayHideDrug = main.isOnlyFluid()
+                && aliases.stream().anyMatch(alias -> !alias.names().isEmpty());
         return new Result(
                 Substance.union(
                         concat(List.of(main), aliases), (main.isRecognized() || isExplainedByAlias) && !mayHideDrug),

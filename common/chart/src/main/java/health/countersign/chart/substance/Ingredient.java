@@ -1,4 +1,4 @@
-package health.countersign.clinical.warning.rules;
+package health.countersign.chart.substance;
 
 import java.util.List;
 
@@ -7,8 +7,9 @@ import java.util.List;
  *
  * @param key is equal for all names of the substance
  */
-record Ingredient(String key, String name, Kind kind, List<DrugClass> classes) {
-    enum Kind {
+public record Ingredient(String key, String name, Kind kind, List<DrugClass> classes) {
+    /** The role of a substance in a medication or an allergy. */
+    public enum Kind {
         DRUG,
         /** A whole class, as in an allergy to "penicillins". */
         CLASS,
@@ -20,7 +21,7 @@ record Ingredient(String key, String name, Kind kind, List<DrugClass> classes) {
     }
 
     /** Returns whether the substance can be the purpose of a medication, and not only its vehicle or an excipient. */
-    boolean isActive() {
+    public boolean isActive() {
         return kind != Kind.FLUID && kind != Kind.OTHER;
     }
 }

@@ -1,4 +1,4 @@
-package health.countersign.clinical.warning.rules;
+package health.countersign.chart.substance;
 
 import static health.countersign.chart.reading.Texts.concat;
 
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Recognizes drug substances and their classes. It is immutable, and safe to share between threads. */
 public final class SubstanceCatalog {
     private static final SubstanceCatalog BUILT_IN =
-            new SubstanceCatalog(new NameResolver(new SubstanceTable(), Map.of()), Map.of());
+            new SubstanceCatalog(new NameResolver(SubstanceTable.load(), Map.of()), Map.of());
 
     private final NameResolver resolver;
     private final Map<String, List<Ingredient>> byRxNormCode;
@@ -23,7 +23,7 @@ public final class SubstanceCatalog {
         this.byRxNormCode = byRxNormCode;
     }
 
-    /** Returns the catalog of the built-in table, which knows generic names and no brands. */
+    /** Returns the catalog of the built-in table, which knows the common US drugs and their brands. */
     public static SubstanceCatalog builtIn() {
         return BUILT_IN;
     }
@@ -41,7 +41,7 @@ public final class SubstanceCatalog {
     }
 
     /** Returns the active content of an entry. Its ingredients decide its recognition, unless all are fluids. */
-    Substance resolveActive(StatedSubstances stated) {
+    public Substance resolveActive(StatedSubstances stated) {
         Substance products = resolveAll(stated.products());
         Substance ingredients = resolveAll(stated.ingredients());
         boolean isProductExplained = products.isRecognized()
@@ -54,19 +54,21 @@ public final class SubstanceCatalog {
                         : (ingredients.isRecognized() && isProductExplained));
     }
 
-    NegationFilter negations() {
+    /** Returns the filter of phrases that name a substance only to exclude it. */
+    public NegationFilter negations() {
         return new NegationFilter(resolver);
     }
 
-    Substance resolveAll(List<CodedName> concepts) {
+    /** Returns the joint content of some concepts. It is recognized only if each concept is. */
+    public Substance resolveAll(List<CodedName> concepts) {
         return Substance.allOf(concepts.stream().map(this::resolve).toList());
     }
 
     /**
      * Returns the further ingredients that an unknown brand may have, if only one ingredient is named beside it.
-     * "Acetaminophen (Percocet)" looks just like "acetaminophen (Tylenol)".
+     * The name does not show whether the brand is a combination.
      */
-    Substance possiblePartners(Substance named) {
+    public Substance possiblePartners(Substance named) {
         boolean mayBeCombination =
                 !named.names().isEmpty() && named.activeKeys().size() == 1;
         List<Ingredient> partners = mayBeCombination
@@ -77,7 +79,24 @@ public final class SubstanceCatalog {
         return new Substance(List.of(), partners, List.of(), true);
     }
 
-    boolean isVaccineComponent(Ingredient ingredient) {
+    /**
+     * Returns whether the catalog knows with which other drugs a substance can cross-react. RxNorm names many drugs
+     * for which it does not.
+     */
+    public boolean knowsRelativesOf(Ingredient ingredient) {
+        return ingredient.kind() != Ingredient.Kind.DRUG
+                || !ingredient.classes().isEmpty()
+                || resolver.table().isUnrelated(ingredient);
+    }
+
+    /** Returns whether a substance has a class, or else is known to belong to none of the built-in classes. */
+    public boolean isClassified(Ingredient ingredient) {
+        return !ingredient.classes().isEmpty()
+                || !resolver.table().find(ingredient.key()).isEmpty();
+    }
+
+    /** Returns whether vaccines commonly contain a substance, such as gelatin. */
+    public boolean isVaccineComponent(Ingredient ingredient) {
         return resolver.table().isVaccineComponent(ingredient);
     }
 

@@ -1,4 +1,4 @@
-package health.countersign.clinical.warning.rules;
+package health.countersign.chart.reading;
 
 import static health.countersign.chart.reading.Texts.texts;
 
@@ -11,22 +11,24 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** Reads the tables that are packaged with the clinical warnings. */
-final class DataFiles {
+/** Reads the tables that are packaged with a class. */
+public final class DataFiles {
     private DataFiles() {}
 
-    static String read(String name) {
-        try (InputStream stream = DataFiles.class.getResourceAsStream(name)) {
+    /** Returns a UTF-8 resource. A relative name is resolved against the package of the owner. */
+    public static String read(Class<?> owner, String name) {
+        try (InputStream stream = owner.getResourceAsStream(name)) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
     }
 
-    static Properties readProperties(String name) {
+    /** Returns the properties in a UTF-8 resource. */
+    public static Properties readProperties(Class<?> owner, String name) {
         try {
             Properties properties = new Properties();
-            properties.load(new StringReader(read(name)));
+            properties.load(new StringReader(read(owner, name)));
             return properties;
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
@@ -34,7 +36,7 @@ final class DataFiles {
     }
 
     /** Returns the stripped, non-empty items of a list. */
-    static List<String> split(String list, String separator) {
+    public static List<String> split(String list, String separator) {
         return texts(List.of(list.split(Pattern.quote(separator), -1)), String::strip);
     }
 }

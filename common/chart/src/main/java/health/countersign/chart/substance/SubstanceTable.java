@@ -1,8 +1,11 @@
-package health.countersign.clinical.warning.rules;
+package health.countersign.chart.substance;
 
 import static health.countersign.chart.reading.Texts.texts;
 
+import health.countersign.chart.reading.BrandNames;
+import health.countersign.chart.reading.DataFiles;
 import health.countersign.chart.reading.DrugName;
+import health.countersign.chart.reading.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,12 +19,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The built-in table of substances and drug classes, which {@code substances.properties} holds. */
+/** The built-in table of substances and drug classes, from {@code substances.properties} and the brands. */
 final class SubstanceTable {
     /** A word needs this many letters besides its stem, so that "April" is not an ACE inhibitor. */
     private static final int MIN_LETTERS_BESIDES_STEM = 2;
 
-    private final Properties file = DataFiles.readProperties("substances.properties");
+    private final Properties file = DataFiles.readProperties(SubstanceTable.class, "substances.properties");
     private final Map<String, List<Ingredient>> byNameOrCode = new HashMap<>();
     private final Map<String, List<DrugClass>> byAtcGroup = new LinkedHashMap<>();
     private final Map<String, List<DrugClass>> bySuffix = new LinkedHashMap<>();
@@ -29,19 +32,26 @@ final class SubstanceTable {
     private final Map<String, List<Ingredient>> partners = new HashMap<>();
     private final List<String> salts = texts(list("salts"), Spelling::keyOf);
     private final Set<String> vaccineComponents = Set.copyOf(texts(list("vaccineComponents"), Spelling::keyOf));
+    private final Set<String> unrelated =
+            Set.copyOf(texts(list("drugs.unrelated"), entry -> Spelling.keyOf(firstName(entry))));
     private final Set<String> fillers = new HashSet<>(salts);
 
-    SubstanceTable() {
-        file.stringPropertyNames().stream()
+    private SubstanceTable() {
+        List<String> classIds = file.stringPropertyNames().stream()
                 .filter(key -> key.endsWith(".names"))
+                .map(key -> key.substring(0, key.lastIndexOf('.')))
                 .sorted()
-                .forEach(key -> addClass(key.substring(0, key.lastIndexOf('.'))));
-        addStems("drugs.stems", List.of());
-        addAll("drugs", Ingredient.Kind.DRUG, List.of());
-        addAll("minerals", Ingredient.Kind.MINERAL, List.of());
-        addAll("fluids", Ingredient.Kind.FLUID, List.of());
-        addAll("vaccines", Ingredient.Kind.VACCINE, List.of());
-        addAll("others", Ingredient.Kind.OTHER, List.of());
+                .toList();
+        Map<String, List<DrugClass>> classesByMember = new HashMap<>();
+        classIds.forEach(id -> addClass(id, classesByMember));
+        classIds.forEach(id -> addAll(id + ".members", Ingredient.Kind.DRUG, classesByMember));
+        addAll("drugs", Ingredient.Kind.DRUG, classesByMember);
+        addAll("drugs.unrelated", Ingredient.Kind.DRUG, classesByMember);
+        addAll("minerals", Ingredient.Kind.MINERAL, classesByMember);
+        addAll("fluids", Ingredient.Kind.FLUID, classesByMember);
+        addAll("vaccines", Ingredient.Kind.VACCINE, classesByMember);
+        // A food stays a food although a family lists it.
+        addAll("others", Ingredient.Kind.OTHER, classesByMember);
         for (String combination : list("combinations")) {
             List<String> sides = DataFiles.split(combination, ">");
             put(sides.get(0), findAll(sides.get(1)));
@@ -49,6 +59,16 @@ final class SubstanceTable {
         list("partners").forEach(this::addPartners);
         Stream.concat(list("fillers").stream(), DrugName.qualifiers().stream())
                 .forEach(word -> fillers.add(Spelling.keyOf(word)));
+    }
+
+    /** Reads the table, and adds each brand with the ingredients of its generic name. */
+    static SubstanceTable load() {
+        SubstanceTable table = new SubstanceTable();
+        NameResolver resolver = new NameResolver(table, Map.of());
+        for (BrandNames.Brand brand : BrandNames.all()) {
+            table.put(brand.name(), resolver.resolve(brand.generic()).substance().ingredients());
+        }
+        return table;
     }
 
     /** Returns the ingredients of a listed code or of the key of a listed name, or an empty list. */
@@ -68,6 +88,11 @@ final class SubstanceTable {
     /** Returns whether a word, given as its key, names no substance. Minerals are fillers too. */
     boolean isFiller(String key) {
         return fillers.contains(key);
+    }
+
+    /** Returns whether the table states that a drug has no relative in common use. */
+    boolean isUnrelated(Ingredient ingredient) {
+        return unrelated.contains(ingredient.key());
     }
 
     boolean isVaccineComponent(Ingredient ingredient) {
@@ -134,7 +159,7 @@ final class SubstanceTable {
                 .toList();
     }
 
-    private void addClass(String id) {
+    private void addClass(String id, Map<String, List<DrugClass>> classesByMember) {
         DrugClass own = classOf(id);
         List<DrugClass> classes = Stream.concat(
                         Stream.of(own), list(id + ".family").stream().map(family -> classOf("class." + family)))
@@ -144,22 +169,26 @@ final class SubstanceTable {
                 List.of(new Ingredient(own.key(), own.name(), Ingredient.Kind.CLASS, classes)));
         list(id + ".atc").forEach(group -> byAtcGroup.put("atc|" + group, classes));
         addStems(id + ".stems", classes);
-        addAll(id + ".members", Ingredient.Kind.DRUG, classes);
+        list(id + ".members")
+                .forEach(entry -> classesByMember.merge(Spelling.keyOf(firstName(entry)), classes, Texts::concat));
     }
 
-    /** A class without ATC groups of its own only joins other classes. */
     private DrugClass classOf(String id) {
-        return new DrugClass(firstName(file.getProperty(id + ".names")), !file.containsKey(id + ".atc"));
+        return new DrugClass(
+                firstName(file.getProperty(id + ".names")),
+                file.getProperty(id + ".note", ""),
+                file.containsKey(id + ".onlyIfSevere"));
     }
 
     private void addStems(String property, List<DrugClass> classes) {
         list(property).forEach(stem -> (stem.startsWith("-") ? bySuffix : byPrefix).put(Spelling.keyOf(stem), classes));
     }
 
-    private void addAll(String property, Ingredient.Kind kind, List<DrugClass> classes) {
+    private void addAll(String property, Ingredient.Kind kind, Map<String, List<DrugClass>> classesByMember) {
         for (String entry : list(property)) {
             String name = firstName(entry);
-            put(entry, List.of(new Ingredient(Spelling.keyOf(name), name, kind, classes)));
+            String key = Spelling.keyOf(name);
+            put(entry, List.of(new Ingredient(key, name, kind, classesByMember.getOrDefault(key, List.of()))));
         }
     }
 

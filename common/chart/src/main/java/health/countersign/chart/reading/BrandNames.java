@@ -1,0 +1,57 @@
+package health.countersign.chart.reading;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The built-in brands of drugs, which {@code brands.txt} lists for the reconciliation and for the warnings. */
+public final class BrandNames {
+    private static final String FILE = "/health/countersign/chart/substance/brands.txt";
+    private static final List<Brand> ALL = DataFiles.read(BrandNames.class, FILE)
+            .lines()
+            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            .flatMap(BrandNames::parse)
+            .toList();
+    private static final Map<String, String> PRODUCTS =
+            ALL.stream().filter(Brand::isSameProduct).collect(Collectors.toMap(Brand::name, Brand::generic));
+    /** The longest name comes first, so that "toprol xl" is not read as "toprol". */
+    private static final Pattern PRODUCT_NAME = Pattern.compile(PRODUCTS.keySet().stream()
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .collect(Collectors.joining("|", "(?<![^ ])(?:", ")(?![^ ])")));
+
+    private static final Pattern HYPHEN_IN_NAME = Pattern.compile("(?<=[a-z])-(?=[a-z])");
+
+    /**
+     * One brand.
+     *
+     * @param generic its generic name, or its substances with slashes between them
+     * @param isSameProduct whether the generic name means the same release form, salt and route
+     */
+    public record Brand(String name, String generic, boolean isSameProduct) {}
+
+    private BrandNames() {}
+
+    /** Returns the brands, with their names in lower case. */
+    public static List<Brand> all() {
+        return ALL;
+    }
+
+    /**
+     * Replaces the brands in a name with their generic names, and drops repeated words. "Warfarin coumadin" thus
+     * becomes "warfarin". All other words stay, so "tylenol pm" does not become "acetaminophen".
+     */
+    static String toGeneric(String name) {
+        String generic = PRODUCT_NAME
+                .matcher(HYPHEN_IN_NAME.matcher(name).replaceAll(" "))
+                .replaceAll(brand -> PRODUCTS.get(brand.group()));
+        return String.join(" ", Texts.distinct(generic.split(" ", -1)));
+    }
+
+    private static Stream<Brand> parse(String line) {
+        String[] sides = line.split(" [=>] ", 2);
+        return DataFiles.split(sides[0], ",").stream().map(name -> new Brand(name, sides[1], line.contains(" = ")));
+    }
+}
