@@ -89,6 +89,16 @@ test('writes are split by card and label, and a change is sent only after the pr
   await assert.rejects(submit({ final: false }), { status: 504 });
 });
 
+test('a saved entry is tagged once as entered on the page, and keeps its labels and other tags', async () => {
+  const origin = { system: 'https://countersign.health/entry-origin', code: 'record-page' };
+  const meta = { ...RESTRICTED, tag: [{ system: 'urn:ehr', code: 'imported' }, origin] };
+  const sent = [];
+  const ask = async (path, { body }) => ({ change: sent.push(body.entries[0].resource.meta) });
+  await submissionOf({ ...chart(), server: { ask } }, [{ card: 'a', resource: allergy('1') }], 'a test')();
+  await submissionOf({ ...chart(), server: { ask } }, [{ card: 'a', resource: allergy('2', { meta }) }], 'a test')();
+  assert.deepEqual(sent, [{ tag: [origin] }, meta]);
+});
+
 const daily = (value, more) => ({ timing: { repeat: { frequency: 1, period: 1, periodUnit: 'd' } }, doseAndRate: [{ doseQuantity: { value, unit: 'mg' } }], ...more });
 const medicine = (resourceType, id, more) => ({ resourceType, id, status: 'active', subject, medicationCodeableConcept: { text: 'Warfarin' }, ...more });
 const order = (id, more) => medicine('MedicationRequest', id, { intent: 'order', authoredOn: '2020-01-01', dosageInstruction: [daily(5)], ...more });

@@ -3,6 +3,7 @@
 import { submission } from '../change.js';
 import { confidentiality } from '../consent-terms.js';
 import { parseWithPrecision } from '../reading/decimals.js';
+import { many } from '../reading/json.js';
 import { entryName, groupBy } from '../reconcile/entries.js';
 import { Record as PatientRecord } from '../record.js';
 import { Problem } from '../server.js';
@@ -12,6 +13,14 @@ import { Problem } from '../server.js';
 /** @typedef {import('../change.js').Submission} Submission */
 
 /** A new entry or a new version, with its card. @typedef {{card: string, resource: any}} Write */
+
+/** Tells `patient-view` that the organization's own EHR does not have an entry. */
+const ENTERED_ON_PAGE = { system: 'https://countersign.health/entry-origin', code: 'record-page' };
+
+/** @type {(resource: any) => any} */
+const withOrigin = (resource) => ({
+  ...resource, meta: { ...resource.meta, tag: [...many(resource.meta?.tag).filter((each) => each.system !== ENTERED_ON_PAGE.system), ENTERED_ON_PAGE] },
+});
 
 /**
  * Groups writes into changes. A change has one card and one level of confidentiality.
@@ -35,7 +44,7 @@ async function isCommitted(server, change) {
  * @type {(view: View, writes: Write[], reason: string) => Submission}
  */
 export function submissionOf(view, writes, reason) {
-  const [first, ...rest] = changesOf(writes).map((all) => submission(view, all[0].card, all.map(({ resource }) => resource), reason));
+  const [first, ...rest] = changesOf(writes).map((all) => submission(view, all[0].card, all.map(({ resource }) => withOrigin(resource)), reason));
   return async () => {
     let change = await first();
     for (const next of rest) {

@@ -1,5 +1,8 @@
 package health.countersign.clinical.cds;
 
+import static health.countersign.fhir.value.FhirJson.many;
+import static health.countersign.fhir.value.FhirJson.text;
+
 import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.clinical.warning.RecordChecker;
 import java.util.HashMap;
@@ -22,6 +25,9 @@ final class ForeignAuthorFinder {
     /** The elements in which a medication names the entry that it continues. */
     private static final List<String> LINKS = List.of("priorPrescription", "derivedFrom", "supportingInformation");
 
+    /** The system of the tag with which the record page marks the versions that it writes. */
+    private static final String ORIGIN = "https://countersign.health/entry-origin";
+
     private final String organization;
     private final Map<String, RecordEntry<?>> medications = new HashMap<>();
     private final Map<String, Optional<String>> found = new HashMap<>();
@@ -31,6 +37,14 @@ final class ForeignAuthorFinder {
         MEDICATION_TYPES.stream()
                 .flatMap(type -> checker.entriesOf(type).stream())
                 .forEach(entry -> medications.put(entry.name(), entry));
+    }
+
+    /** Returns whether an entry is foreign, or was entered on the record page by the organization's own staff. */
+    boolean isMissingFromEhr(RecordEntry<?> entry) {
+        return isForeign(entry)
+                || many(entry.resource(), "meta", "tag").stream()
+                        .anyMatch(tag -> text(tag, "system").equals(ORIGIN)
+                                && text(tag, "code").equals("record-page"));
     }
 
     boolean isForeign(RecordEntry<?> entry) {

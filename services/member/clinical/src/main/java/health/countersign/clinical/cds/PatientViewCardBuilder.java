@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the cards of {@code patient-view}: what other organizations have recorded that matters now. Each topic has at
- * most one card.
+ * Builds the cards of {@code patient-view}: the facts that matter now and that the caller's EHR does not have. Each
+ * topic has at most one card.
  */
 final class PatientViewCardBuilder {
     private static final int MAX_LINES = 20;
@@ -58,7 +58,7 @@ final class PatientViewCardBuilder {
     /**
      * One fact.
      *
-     * @param entries the entries from other organizations that state the fact
+     * @param entries the entries that state the fact and are missing from the EHR
      * @param variants the statements that disagree or have another dosage
      */
     private record Fact(Reading reading, List<RecordEntry<CurrentResourceVersion>> entries, List<String> variants) {}
@@ -133,7 +133,7 @@ final class PatientViewCardBuilder {
     private Stream<Fact> alerts(boolean isOnePerson) {
         Map<String, Fact> facts = new LinkedHashMap<>();
         for (RecordEntry<CurrentResourceVersion> entry :
-                new AlertFinder(checker, isOnePerson).find(foreignAuthors::isForeign)) {
+                new AlertFinder(checker, isOnePerson).find(foreignAuthors::isMissingFromEhr)) {
             boolean isStatus = entry.item().type().equals(OBSERVATION);
             Reading own = ResourceReader.read(entry.resource(), entry.context());
             Reading reading = isStatus ? withValueInTitle(own) : own;
@@ -160,7 +160,7 @@ final class PatientViewCardBuilder {
                 line.reading(),
                 line.current().stream()
                         .map(Line.Member::entry)
-                        .filter(foreignAuthors::isForeign)
+                        .filter(foreignAuthors::isMissingFromEhr)
                         .toList(),
                 line.variants().stream()
                         .map(member -> sourceOf(member.entry()) + member.roleSuffix() + ": " + textOf(member.reading()))
@@ -180,8 +180,10 @@ final class PatientViewCardBuilder {
         String rest = facts.size() > MAX_LINES
                 ? "\n\nThe shared record has %d more.".formatted(facts.size() - MAX_LINES)
                 : "";
-        return Optional.of(
-                new CdsCard(topic, level, summary(heading + " from other organizations", facts), list + rest));
+        boolean areForeign =
+                facts.stream().allMatch(fact -> fact.entries().stream().anyMatch(foreignAuthors::isForeign));
+        String origin = areForeign ? " from other organizations" : " in the shared record";
+        return Optional.of(new CdsCard(topic, level, summary(heading + origin, facts), list + rest));
     }
 
     /** Names as many facts as fit. A fact is never cut, because its labels can change the meaning of its title. */

@@ -50,6 +50,18 @@ class CdsHooksSourcesTest extends CdsHooksFixture {
     }
 
     @Test
+    void anOwnEntryIsListedIfItWasEnteredOnTheRecordPage() {
+        String tag = ",'meta':{'tag':[{'system':'https://countersign.health/entry-origin','code':'record-page'}]}";
+        commit(B, entry(ALLERGY, "ehr", "'code':{'text':'Latex'}"));
+        commit(B, entry(ALLERGY, "page", PENICILLIN + tag));
+        commit(B, entry(ORDER, "m", medication("Warfarin", "active") + tag));
+
+        assertThat(view())
+                .contains("Allergies in the shared record: Penicillin", "Medications in the shared record: Warfarin")
+                .doesNotContain("Latex");
+    }
+
+    @Test
     void aCorrectedResultStaysCriticalAndShowsItsRecordedTime() {
         ChangeId first = commit(A, entry(RESULT, "k", result("2823-3", "Potassium", 2, "6.8", "mmol/L") + CRITICAL));
         commit(B, first, entry(RESULT, "k", result("2823-3", "Potassium", 2, "6.6", "mmol/L") + CRITICAL));
