@@ -119,6 +119,7 @@ public final class ConsortiumProcessRunner implements AutoCloseable {
         overlay.putAll(overlay(organization, kind, address));
         if (kind == ProgramKind.SERVICE) {
             overlay.put("COUNTERSIGN_FHIR_BULK_EXPORT", "true");
+            overlay.putAll(organization.files().rxNormEnvironment());
             overlay.putAll(new GatewaySettingsWriter(organization.files(), id).serviceEnvironment());
         }
         ProgramProcess process = ProgramProcess.start(

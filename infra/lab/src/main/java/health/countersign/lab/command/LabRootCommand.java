@@ -1,6 +1,7 @@
 package health.countersign.lab.command;
 
 import health.countersign.app.command.AuditLogCommand;
+import health.countersign.app.command.InstallRxNormCommand;
 import health.countersign.app.command.KeysCommand;
 import health.countersign.app.command.MissingDataCommand;
 import health.countersign.app.command.RootCommand;
@@ -65,6 +66,7 @@ public final class LabRootCommand extends RootCommand {
                 BackupCommand.class,
                 RestoreCommand.class,
                 MissingDataCommand.class,
+                InstallRxNormCommand.class,
                 TokenCommand.class,
                 LoadCommand.class);
     }

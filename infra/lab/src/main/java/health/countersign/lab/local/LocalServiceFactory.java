@@ -90,6 +90,7 @@ final class LocalServiceFactory {
             environment.put("COUNTERSIGN_STORE_SQLITE_DURABILITY", "process");
         }
         environment.put("COUNTERSIGN_FHIR_BULK_EXPORT", "true");
+        environment.putAll(files.rxNormEnvironment());
         return settings(MemberSettings.class, organization, ProgramKind.SERVICE, environment);
     }
 

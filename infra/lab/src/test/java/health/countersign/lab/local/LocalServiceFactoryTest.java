@@ -97,6 +97,16 @@ class LocalServiceFactoryTest {
     }
 
     @Test
+    void servicesReadRxNormOnceItIsInstalled() throws IOException {
+        OrganizationSettingsWriter first = organizations.get(0);
+        assertThat(services.memberSettings(first).fhir().rxnormDirectory()).isEmpty();
+
+        Files.createDirectories(directory.resolve("data/rxnorm/rrf"));
+
+        assertThat(services.memberSettings(first).fhir().rxnormDirectory()).contains(directory.resolve("data/rxnorm"));
+    }
+
+    @Test
     void servicesHaveThePortsAfterTheDashboard() throws IOException {
         assertThat(services.notificationSettings(organizations.get(0)).http().port())
                 .isEqualTo(8080);

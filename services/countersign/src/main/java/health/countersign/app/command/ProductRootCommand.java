@@ -44,6 +44,7 @@ public final class ProductRootCommand extends RootCommand {
                 BackupCommand.class,
                 RestoreCommand.class,
                 MissingDataCommand.class,
+                InstallRxNormCommand.class,
                 TokenCommand.class);
     }
 }

@@ -1,10 +1,12 @@
 package health.countersign.app.consortium;
 
+import health.countersign.chart.substance.RxNormInstaller;
 import health.countersign.domain.OrganizationId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -167,6 +169,18 @@ public record ConsortiumDirectoryLayout(Path directory) {
     /** Returns the path of the file whose presence makes {@code countersign up} use PostgreSQL. */
     public Path postgresMarker() {
         return directory.resolve("countersign-uses-postgres");
+    }
+
+    /** Returns the directory in which {@code countersign install-rxnorm} puts RxNorm for all services. */
+    public Path rxNorm() {
+        return directory.resolve("rxnorm");
+    }
+
+    /** Returns the environment variable that makes a service read RxNorm, or none if it is not installed. */
+    public Map<String, String> rxNormEnvironment() {
+        return RxNormInstaller.isInstalled(rxNorm())
+                ? Map.of("COUNTERSIGN_FHIR_RXNORM_DIRECTORY", rxNorm().toString())
+                : Map.of();
     }
 
     public Path log() {
