@@ -53,7 +53,21 @@ public final class Alerts {
 
     /** Returns whether a resource is an alert that has not ended. */
     public static boolean isAlert(JsonNode resource, ReadingContext context) {
-        boolean qualifies = text(resource, "resourceType").equals("Flag")
+        return qualifies(resource)
+                && !ENDED_STATUSES.contains(ResourceStatus.of(resource))
+                && !Resolution.of(resource, context).isPast()
+                && (Uncertainty.isDoubted(resource)
+                        || !context.hasEnded(firstPresent(
+                                resource, "period", "provision/period", "occurrencePeriod", "effectivePeriod")));
+    }
+
+    /** Returns whether an Observation can start or end an alert: a resuscitation status or a pregnancy status. */
+    public static boolean isStatus(JsonNode observation) {
+        return qualifies(observation) || PregnancyStatus.isStated(observation);
+    }
+
+    private static boolean qualifies(JsonNode resource) {
+        return text(resource, "resourceType").equals("Flag")
                 || isAdvanceDirective(resource)
                 || concernsResuscitation(resource.path("code"))
                 || decidesOnCpr(resource)
@@ -61,12 +75,6 @@ public final class Alerts {
                         .matcher(text(firstPresent(resource, "code/text", "code/coding/0/display")))
                         .matches()
                 || concernsResuscitation(resource.path("valueCodeableConcept"));
-        return qualifies
-                && !ENDED_STATUSES.contains(ResourceStatus.of(resource))
-                && !Resolution.of(resource, context).isPast()
-                && (Uncertainty.isDoubted(resource)
-                        || !context.hasEnded(firstPresent(
-                                resource, "period", "provision/period", "occurrencePeriod", "effectivePeriod")));
     }
 
     /** Returns whether a resource is a Consent that records an advance directive, and so does not control access. */

@@ -85,6 +85,11 @@ public final class PregnancyStatus {
                 || !context.isAfter(lastEnd, firstOf(text(resource, "recordedDate"), date));
     }
 
+    /** Returns whether a resource states that the patient is or is not pregnant, at whatever time. */
+    static boolean isStated(JsonNode resource) {
+        return statementOf(resource) != Statement.NONE;
+    }
+
     /** Returns the label of a pregnancy that was never ended, but cannot last until today. */
     static String doubt(JsonNode resource, ReadingContext context) {
         return when(

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Selects the latest results of one test. Only a correction or a clearly later result displaces a result. */
-final class LatestResultSelector {
+final class LatestResultSelector<T> {
     /** A result is compared with the newest result of this many kinds. Each set of components is a kind. */
     private static final int MAX_KINDS = 16;
 
@@ -25,13 +25,46 @@ final class LatestResultSelector {
         CORRECTED
     }
 
-    private LatestResultSelector() {}
+    private final Set<Measurement<T>> corrected;
+    private final List<Measurement<T>> newest;
+    private final List<Measurement<T>> latest;
 
-    /**
-     * Returns the results for which a correction or a final result of the same time exists. The results of a culture
-     * are exempt, because each can name another organism.
-     */
-    static <T> Set<Measurement<T>> findCorrected(List<Measurement<T>> results) {
+    /** Selects among at least one result. The results must be ordered newest first. */
+    LatestResultSelector(List<Measurement<T>> results) {
+        this.corrected = findCorrected(results);
+        List<Measurement<T>> valid =
+                results.stream().filter(each -> !corrected.contains(each)).toList();
+        List<Measurement<T>> usable = valid.stream()
+                .filter(each -> TestIdentity.hasUsableValue(each.resource()))
+                .toList();
+        this.newest = findNewestOfEachKind(usable, valid.getFirst().entry().context());
+        List<Measurement<T>> undisplaced = usable.stream()
+                .filter(result -> newest.stream().noneMatch(later -> displaces(later, result)))
+                .toList();
+        this.latest = undisplaced.isEmpty() ? List.of(valid.getFirst()) : undisplaced;
+    }
+
+    /** Returns the results for which a correction or a final result of the same time exists. */
+    Set<Measurement<T>> corrected() {
+        return corrected;
+    }
+
+    /** Returns the results that nothing displaces. There are several if their order is unknown. */
+    List<Measurement<T>> latest() {
+        return latest;
+    }
+
+    /** Returns whether one of the latest results keeps a further result from being among them. */
+    boolean outdates(Measurement<T> result) {
+        return TestIdentity.hasUsableValue(result.resource())
+                ? newest.stream().anyMatch(later -> displaces(later, result) && latest.contains(later))
+                : latest.stream()
+                        .anyMatch(later -> TestIdentity.hasUsableValue(later.resource())
+                                || later.time().isAfter(result.time()));
+    }
+
+    /** The results of a culture are exempt from corrections, because each can name another organism. */
+    private static <T> Set<Measurement<T>> findCorrected(List<Measurement<T>> results) {
         return Groups.by(results.stream().filter(each -> each.time().isKnown()).toList(), Measurement::slot).stream()
                 .filter(all -> all.size() > 1)
                 .flatMap(all -> findCorrectedInSlot(all.stream()
@@ -41,19 +74,10 @@ final class LatestResultSelector {
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * Returns the results that nothing displaces. There are several if their order is unknown. A result that is dated
-     * in the future displaces none.
-     *
-     * @param results at least one, newest first, without corrected ones
-     */
-    static <T> List<Measurement<T>> findLatest(List<Measurement<T>> results) {
-        ReadingContext context = results.get(0).entry().context();
+    /** Returns the results that can displace others. A result that is dated in the future displaces none. */
+    private static <T> List<Measurement<T>> findNewestOfEachKind(List<Measurement<T>> usable, ReadingContext context) {
         Instant tomorrow = context.now().plus(Duration.ofDays(1));
-        List<Measurement<T>> usable = results.stream()
-                .filter(each -> TestIdentity.hasUsableValue(each.resource()))
-                .toList();
-        List<Measurement<T>> newest = Groups.by(usable, LatestResultSelector::kindOf).stream()
+        return Groups.by(usable, LatestResultSelector::kindOf).stream()
                 .limit(MAX_KINDS)
                 .flatMap(kind -> kind.stream()
                         .filter(each -> each.time().isKnown()
@@ -62,10 +86,6 @@ final class LatestResultSelector {
                         .findFirst()
                         .stream())
                 .toList();
-        List<Measurement<T>> latest = usable.stream()
-                .filter(result -> newest.stream().noneMatch(later -> displaces(later, result)))
-                .toList();
-        return latest.isEmpty() ? results.subList(0, 1) : latest;
     }
 
     private static List<?> kindOf(Measurement<?> result) {

@@ -86,14 +86,27 @@ public final class Reconciler<T> {
     public List<ResultSeries<T>> results() {
         List<RecordEntry<T>> observations = load("Observation");
         OrganismFinder organisms = new OrganismFinder(observations);
-        return Groups.by(observations, each -> personOf(each) + TestIdentity.testKey(each.resource())).stream()
-                .map(test -> test.stream()
-                        .map(each -> new Measurement<>(each, organisms.of(each), decisions))
-                        .toList())
-                .flatMap(test -> Groups.by(Measurement.joinCopies(test), Measurement::subject).stream())
+        return Groups.by(observations, this::testOf).stream()
+                .flatMap(test -> bySubject(test, organisms).stream())
                 .map(results -> new ResultSeries<>(results, sources, decisions))
                 .sorted(Comparator.comparing(ResultSeries::severity))
                 .toList();
+    }
+
+    /** Returns a key that is equal for the results of one test and person. */
+    String testOf(RecordEntry<T> observation) {
+        return personOf(observation) + TestIdentity.testKey(observation.resource());
+    }
+
+    /** Joins the copies among the results of one test, and groups the results by their specimen and organism. */
+    List<List<Measurement<T>>> bySubject(List<RecordEntry<T>> test, OrganismFinder organisms) {
+        List<Measurement<T>> results =
+                test.stream().map(each -> measure(each, organisms.of(each))).toList();
+        return Groups.by(Measurement.joinCopies(results), Measurement::subject);
+    }
+
+    Measurement<T> measure(RecordEntry<T> observation, String organism) {
+        return new Measurement<>(observation, organism, decisions);
     }
 
     /** Returns the source of an entry of any type. */
@@ -119,9 +132,12 @@ public final class Reconciler<T> {
     }
 
     private List<RecordEntry<T>> load(String... types) {
-        List<RecordEntry<T>> all = Stream.of(types)
-                .flatMap(type -> loader.apply(type).stream())
-                .filter(entry -> !ResourceReader.isEnteredInError(entry.resource()))
+        return newestFirst(Stream.of(types).flatMap(type -> loader.apply(type).stream()));
+    }
+
+    /** Sorts entries, and leaves out those that were entered in error. */
+    List<RecordEntry<T>> newestFirst(Stream<RecordEntry<T>> entries) {
+        List<RecordEntry<T>> all = entries.filter(entry -> !ResourceReader.isEnteredInError(entry.resource()))
                 .toList();
         return ClinicalTime.newestFirst(all, RecordEntry::resource, zone);
     }

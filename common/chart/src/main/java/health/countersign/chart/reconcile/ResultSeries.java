@@ -20,11 +20,10 @@ public final class ResultSeries<T> {
 
     /** Creates the series of at least one result, which must be ordered newest first. */
     ResultSeries(List<Measurement<T>> results, SourceFinder<T> sources, Decisions decisions) {
-        Set<Measurement<T>> corrected = LatestResultSelector.findCorrected(results);
+        LatestResultSelector<T> selector = new LatestResultSelector<>(results);
         this.results = results;
-        this.toLine = result -> result.toLine(corrected.contains(result), sources, decisions);
-        this.latestResults = new LinkedHashSet<>(LatestResultSelector.findLatest(
-                results.stream().filter(each -> !corrected.contains(each)).toList()));
+        this.toLine = result -> result.toLine(selector.corrected().contains(result), sources, decisions);
+        this.latestResults = new LinkedHashSet<>(selector.latest());
         this.latest = latestResults.stream()
                 .map(toLine)
                 .sorted(Comparator.comparing(line -> line.reading().severity()))

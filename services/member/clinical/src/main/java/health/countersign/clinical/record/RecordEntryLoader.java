@@ -20,9 +20,11 @@ import java.util.function.Predicate;
 
 /**
  * Loads the entries of a person's linked cards for a {@link Reconciler}. Each resource type is loaded once, when it is
- * first needed.
+ * first needed. Outdated Observations are not loaded.
  */
 public final class RecordEntryLoader {
+    public static final String OBSERVATION = "Observation";
+
     private final MedicalRecordReader record;
     private final Predicate<CurrentResourceVersion> isAllowed;
     private final ReadingContext context;
@@ -30,24 +32,49 @@ public final class RecordEntryLoader {
     private final Map<String, List<RecordEntry<CurrentResourceVersion>>> byType = new HashMap<>();
     private final Map<String, Optional<JsonNode>> targets = new HashMap<>();
     private final Map<CardId, EntryAuthorFinder> authorFinders = new HashMap<>();
+    private final Reconciler<CurrentResourceVersion> reconciler;
 
     /**
      * Creates the loader for one request.
      *
      * @param isAllowed selects the entries that are loaded, and those to which references resolve
+     * @param isOnePerson false if the linked cards contradict each other
      */
     public RecordEntryLoader(
-            MedicalRecordReader record, Predicate<CurrentResourceVersion> isAllowed, ReadingContext context) {
+            MedicalRecordReader record,
+            Predicate<CurrentResourceVersion> isAllowed,
+            ReadingContext context,
+            boolean isOnePerson) {
         this.record = record;
         this.isAllowed = isAllowed;
         this.context = context;
         this.renderer =
                 new FhirResourceRenderer(record.resources(), record.access().now());
+        this.reconciler = new Reconciler<>(this::entriesOf, isOnePerson, context.zone());
     }
 
-    /** Returns the allowed committed entries of a resource type. */
+    /** Returns the reconciled entries of {@link #entriesOf}. */
+    public Reconciler<CurrentResourceVersion> reconciler() {
+        return reconciler;
+    }
+
+    /**
+     * Returns the allowed committed entries of a resource type. Of the Observations, it returns only those that decide
+     * the latest results and the alerts.
+     */
     public List<RecordEntry<CurrentResourceVersion>> entriesOf(String type) {
-        return byType.computeIfAbsent(type, this::loadAll);
+        return byType.computeIfAbsent(
+                type,
+                any -> type.equals(OBSERVATION) ? new ResultLoader(record, this).current(reconciler) : loadAll(type));
+    }
+
+    /** Returns allowed Observations that include the newest {@code count} of each test. */
+    public List<RecordEntry<CurrentResourceVersion>> newestResults(int count) {
+        return new ResultLoader(record, this).newest(count);
+    }
+
+    boolean isAllowed(CurrentResourceVersion entry) {
+        return isAllowed.test(entry);
     }
 
     private List<RecordEntry<CurrentResourceVersion>> loadAll(String type) {
@@ -67,8 +94,7 @@ public final class RecordEntryLoader {
         return toEntry(entry, record.resources().content(entry));
     }
 
-    private RecordEntry<CurrentResourceVersion> toEntry(
-            CurrentResourceVersion entry, ResourceRepository.Content content) {
+    RecordEntry<CurrentResourceVersion> toEntry(CurrentResourceVersion entry, ResourceRepository.Content content) {
         ReadingContext onCard = context.withResolver(
                 reference -> resolve(entry.card(), reference.path("reference").asText()));
         ChangeId change = content.change();
@@ -95,7 +121,10 @@ public final class RecordEntryLoader {
     /** Resolves a reference on a card, but only to an allowed entry, because readings show the target's name. */
     public Optional<JsonNode> resolve(CardId card, String reference) {
         return targets.computeIfAbsent(
-                card + " " + reference,
-                any -> renderer.links(card).find(reference).filter(isAllowed).map(record.resources()::tree));
+                card + " " + reference, any -> find(card, reference).map(record.resources()::tree));
+    }
+
+    Optional<CurrentResourceVersion> find(CardId card, String reference) {
+        return renderer.links(card).find(reference).filter(isAllowed);
     }
 }

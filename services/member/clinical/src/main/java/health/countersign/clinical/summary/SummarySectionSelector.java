@@ -49,8 +49,8 @@ final class SummarySectionSelector {
             boolean isOnePerson) {
         this.record = record;
         this.context = context;
-        this.loader = new RecordEntryLoader(record, isAllowed, context);
-        this.reconciler = new Reconciler<>(loader::entriesOf, isOnePerson, context.zone());
+        this.loader = new RecordEntryLoader(record, isAllowed, context, isOnePerson);
+        this.reconciler = loader.reconciler();
         this.latestResults = reconciler.results().stream()
                 .flatMap(series -> series.latest().stream())
                 .toList();

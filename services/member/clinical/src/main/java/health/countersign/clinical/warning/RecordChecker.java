@@ -1,5 +1,7 @@
 package health.countersign.clinical.warning;
 
+import static health.countersign.clinical.record.RecordEntryLoader.OBSERVATION;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.chart.reading.Group;
 import health.countersign.chart.reading.ReadingContext;
@@ -78,7 +80,7 @@ public final class RecordChecker {
                 ? RecordSubject.of(record, record.warnings(Set.of("Patient")))
                 : new RecordSubject(record, List.of(), true);
         this.context = subject.context(record.access().now());
-        this.loader = new RecordEntryLoader(record, this::isAllowed, context);
+        this.loader = new RecordEntryLoader(record, this::isAllowed, context, subject.isOnePerson());
         this.reconciler = new Reconciler<>(this::entriesOf, subject.isOnePerson(), context.zone());
     }
 
@@ -105,8 +107,8 @@ public final class RecordChecker {
     }
 
     /**
-     * Returns the entries of a type that the caller may read. A pending allergy is included if it applies, so a pending
-     * change can add a warning but cannot lift one.
+     * Returns the entries of a type that the caller may read, without outdated Observations. A pending allergy is
+     * included if it applies, so a pending change can add a warning but cannot lift one.
      */
     public List<RecordEntry<CurrentResourceVersion>> entriesOf(String type) {
         return byType.computeIfAbsent(
@@ -208,7 +210,9 @@ public final class RecordChecker {
     private WarningEvaluator<CurrentResourceVersion> evaluator(Set<String> types) {
         return new WarningEvaluator<>(
                 reconciler,
-                this::entriesOf,
+                type -> type.equals(OBSERVATION)
+                        ? loader.newestResults(WarningEvaluator.MAX_COMPARED_RESULTS)
+                        : entriesOf(type),
                 types.isEmpty() || isComplete(types),
                 member -> record.nameOf(new OrganizationId(member)),
                 substances);
@@ -229,9 +233,24 @@ public final class RecordChecker {
     private boolean announcesOmitted(Set<String> types) {
         return !includesRestricted
                 && record.access().announcesWithheldEntries()
-                && types.stream()
-                        .anyMatch(type -> record.find(type).size()
-                                > loader.entriesOf(type).size());
+                && types.stream().flatMap(this::possiblyRestricted).anyMatch(this::isRestricted);
+    }
+
+    /** Returns readable entries that include a restricted one, if the type has any. A series has one label. */
+    private Stream<CurrentResourceVersion> possiblyRestricted(String type) {
+        if (!type.equals(OBSERVATION)) {
+            return record.find(type).stream();
+        }
+        RestrictedChangeTable restricted =
+                new RestrictedChangeTable(record.resources().session());
+        return Stream.concat(
+                new RecordEntryLoader(record, record.access()::allows, context, true)
+                        .newestResults(1).stream().map(RecordEntry::item),
+                record.cards().stream()
+                        .flatMap(card -> restricted.currentMedical(card).stream())
+                        .flatMap(change -> record.resources().changedBy(change).stream())
+                        .filter(entry ->
+                                entry.type().equals(type) && record.access().allows(entry)));
     }
 
     private Optional<JsonNode> resolveStored(String reference) {

@@ -37,7 +37,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
     private static final int ID_LENGTH = 32;
     private static final int BATCH_SIZE = 500;
     private static final String INSERT = "INSERT INTO resources (ord, place, type, name, card, id, height, search,"
-            + " everywhere, on_card, edition, tracked) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 1, 1, 1)";
+            + " everywhere, series, on_card, edition, tracked) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, 1, 1)";
     private static final String INSERT_KEY = "INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?)";
     private static final String UNLESS_PRESENT = " ON CONFLICT DO NOTHING";
 
@@ -202,7 +202,8 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
             entry.id(),
             owner.height(),
             indexed.search(),
-            indexed.globalId()
+            indexed.globalId(),
+            indexed.series()
         };
     }
 
@@ -293,7 +294,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
     /**
      * Upgrades the next batch of index rows that an earlier release wrote. Each row gets its search parameter values,
      * search keys and consortium-wide id. Once all rows are upgraded, further calls add the stored Patients to the
-     * {@link PatientSimilarityIndex}.
+     * {@link PatientSimilarityIndex}, and the stored Observations to the {@link ObservationSeriesIndex}.
      *
      * @return whether more rows may remain to be upgraded
      */
@@ -319,7 +320,9 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
         session.updateEach(
                 "UPDATE resources SET everywhere = ?, search = ?, on_card = 1, edition = 1 WHERE ord = ? AND place = ?",
                 rows);
-        return batch.size() == BATCH_SIZE || new PatientSimilarityIndex(session).catchUp();
+        return batch.size() == BATCH_SIZE
+                || new PatientSimilarityIndex(session).catchUp()
+                || new ObservationSeriesIndex(session).catchUp();
     }
 
     /** Identifies an entry by its card, type and id. */

@@ -5,6 +5,7 @@ import health.countersign.domain.CardId;
 import health.countersign.fhir.search.CardIndexKeyBuilder;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.fhir.search.IndexedSearchValues;
+import health.countersign.fhir.search.ObservationSeriesKey;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,15 +15,20 @@ import java.util.List;
  *
  * @param search the text of the resource's {@link IndexedSearchValues}
  * @param keys the keys under which searches find the resource
+ * @param series the {@link ObservationSeriesKey} of an Observation, and an empty string for any other resource
  */
-public record SearchIndexEntry(String globalId, String search, List<String> keys) {
+public record SearchIndexEntry(String globalId, String search, List<String> keys, String series) {
     public static SearchIndexEntry of(CardId card, String type, String id, JsonNode resource) {
         IndexedSearchValues values = IndexedSearchValues.of(resource);
         List<String> keys = new ArrayList<>();
         GlobalIndexKeyBuilder.of(type, values).forEach(keys::add);
         CardIndexKeyBuilder.of(card.value(), type, values).forEach(keys::add);
         GlobalIndexKeyBuilder.crossCard(values).forEach(keys::add);
-        return new SearchIndexEntry(FhirIdAndSearchIndex.globalId(card, type, id), values.text(), List.copyOf(keys));
+        return new SearchIndexEntry(
+                FhirIdAndSearchIndex.globalId(card, type, id),
+                values.text(),
+                List.copyOf(keys),
+                type.equals("Observation") ? ObservationSeriesKey.of(resource) : "");
     }
 
     /** Parses and indexes a stored entry. */
@@ -34,6 +40,7 @@ public record SearchIndexEntry(String globalId, String search, List<String> keys
     public int length() {
         return globalId.length()
                 + search.length()
+                + series.length()
                 + keys.stream().mapToInt(String::length).sum();
     }
 }

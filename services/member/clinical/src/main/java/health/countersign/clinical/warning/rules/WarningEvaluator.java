@@ -41,6 +41,9 @@ import java.util.stream.Stream;
  * @param <T> the caller's type of entry
  */
 public final class WarningEvaluator<T> {
+    /** The number of the newest results of a test with which an order is compared. A loader may omit older ones. */
+    public static final int MAX_COMPARED_RESULTS = KeyIndex.MAX_ITEMS_PER_KEY;
+
     private final Reconciler<T> record;
     private final Function<String, List<RecordEntry<T>>> loader;
     private final boolean isComplete;
@@ -194,12 +197,7 @@ public final class WarningEvaluator<T> {
                 .toList();
     }
 
-    /** Reconciling the results takes longer than checking them all, so it is done only if one has a finding. */
     private void checkLatestMeasurements(BiConsumer<Item<T>, List<ClinicalWarning<T>>> collector) {
-        if (loader.apply("Observation").stream()
-                .allMatch(entry -> findingsOf(entry).isEmpty())) {
-            return;
-        }
         record.results().stream()
                 .flatMap(series -> series.latest().stream())
                 .flatMap(line -> line.members().stream())

@@ -1,0 +1,99 @@
+package health.countersign.clinical.record;
+
+import static health.countersign.fhir.value.FhirJson.many;
+
+import health.countersign.chart.reconcile.CurrentResultFinder;
+import health.countersign.chart.reconcile.Reconciler;
+import health.countersign.chart.reconcile.RecordEntry;
+import health.countersign.chart.reconcile.ResultHistory;
+import health.countersign.domain.CardId;
+import health.countersign.fhirapi.search.MedicalRecordReader;
+import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.ObservationSeries;
+import health.countersign.store.entry.ObservationSeriesIndex;
+import health.countersign.store.entry.ObservationSeriesIndex.Row;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Loads Observations through the index of their series. A monitored patient has too many to load them all. */
+final class ResultLoader {
+    private static final Comparator<RecordEntry<CurrentResourceVersion>> STORED_ORDER = Comparator.comparing(
+            RecordEntry::item,
+            Comparator.comparing(CurrentResourceVersion::card).thenComparing(CurrentResourceVersion::version));
+
+    private final RecordEntryLoader loader;
+    private final List<History> histories;
+    private final List<RecordEntry<CurrentResourceVersion>> unsorted;
+
+    /** The allowed results of one series. */
+    private record History(ObservationSeries series, RecordEntryLoader loader)
+            implements ResultHistory<CurrentResourceVersion> {
+        @Override
+        public Stream<RecordEntry<CurrentResourceVersion>> newestFirst() {
+            return loadAllowed(series.newestFirst(), loader);
+        }
+
+        @Override
+        public Stream<RecordEntry<CurrentResourceVersion>> between(Instant first, Instant last) {
+            return loadAllowed(series.between(first, last), loader);
+        }
+    }
+
+    ResultLoader(MedicalRecordReader record, RecordEntryLoader loader) {
+        ObservationSeriesIndex index = new ObservationSeriesIndex(record.resources().session());
+        List<CardId> cards = record.cards().stream()
+                .filter(card -> record.access().allows(RecordEntryLoader.OBSERVATION, card))
+                .toList();
+        this.loader = loader;
+        this.histories = cards.stream()
+                .flatMap(card -> index.seriesOf(card).stream())
+                .map(series -> new History(series, loader))
+                .toList();
+        this.unsorted = loadAllowed(cards.stream().flatMap(card -> index.withoutSeries(card).stream()), loader)
+                .toList();
+    }
+
+    /** Returns the Observations that decide the latest results and the alerts. */
+    List<RecordEntry<CurrentResourceVersion>> current(Reconciler<CurrentResourceVersion> reconciler) {
+        return new CurrentResultFinder<>(reconciler, STORED_ORDER).find(withLinkedResults(), histories);
+    }
+
+    /** Returns up to {@code count} of the newest Observations of each series, and all that are in no series. */
+    List<RecordEntry<CurrentResourceVersion>> newest(int count) {
+        return Stream.concat(
+                        unsorted.stream(),
+                        histories.stream().flatMap(each -> each.newestFirst().limit(count)))
+                .sorted(STORED_ORDER)
+                .toList();
+    }
+
+    /** Adds the members and origins of the results that are in no series, because they can name each other's organism. */
+    private List<RecordEntry<CurrentResourceVersion>> withLinkedResults() {
+        List<RecordEntry<CurrentResourceVersion>> all = new ArrayList<>(unsorted);
+        Set<CurrentResourceVersion.Version> known = new HashSet<>();
+        all.forEach(each -> known.add(each.item().version()));
+        for (int position = 0; position < all.size(); position++) {
+            RecordEntry<CurrentResourceVersion> result = all.get(position);
+            CardId card = result.item().card();
+            Stream.of("hasMember", "derivedFrom")
+                    .flatMap(element -> many(result.resource(), element).stream())
+                    .flatMap(link -> loader.find(card, link.path("reference").asText()).stream())
+                    .filter(target -> target.type().equals(RecordEntryLoader.OBSERVATION)
+                            && target.card().equals(card)
+                            && known.add(target.version()))
+                    .map(loader::load)
+                    .forEach(all::add);
+        }
+        return all;
+    }
+
+    private static Stream<RecordEntry<CurrentResourceVersion>> loadAllowed(Stream<Row> rows, RecordEntryLoader loader) {
+        return rows.filter(row -> loader.isAllowed(row.entry()))
+                .map(row -> loader.toEntry(row.entry(), row.content().get()));
+    }
+}
