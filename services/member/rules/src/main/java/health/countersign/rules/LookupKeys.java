@@ -11,19 +11,28 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Derives the keys by which a review rule finds the entries that may be related to another entry. A rule that instead
  * compared each new claim with all claims of the card would take quadratic time. A shared key does not prove a
  * relation, so the rule must still check each entry that it finds.
+ *
+ * <p>The read model stores the keys of billing entries. A release that changes a key needs a migration that has these
+ * entries indexed again.
  */
 public final class LookupKeys {
     /** The key of all requests for prior authorization. */
     public static final String AUTHORIZATION_REQUEST = "authorization request";
 
+    /** The key of all resources that name a related claim. */
+    public static final String HAS_RELATED_CLAIM = "has related claim";
+
+    private static final FieldPath RELATED_CLAIM = FieldPath.of("related.claim");
     private static final FieldPath SERVICE = concept("productOrService");
     private static final FieldPath MODIFIER = concept("modifier");
     private static final FieldPath REVENUE = concept("revenue");
@@ -43,9 +52,9 @@ public final class LookupKeys {
 
     /**
      * Returns all keys of a resource: its id, {@link #ofType}, the target id of each reference, the value of each
-     * identifier at any depth, {@link #ofContent} and {@link #ofServices}.
+     * identifier at any depth, {@link #ofContent}, {@link #ofServices} and {@link #ofClaimsRelatedTo}.
      */
-    static Set<String> of(JsonNode resource) {
+    public static Set<String> of(JsonNode resource) {
         Set<String> keys = new HashSet<>(List.of(resource.path("id").asText(""), ofContent(resource)));
         keys.add(ofType(resource.path("resourceType").asText()));
         if (AuthorizationResources.isRequest(resource)) {
@@ -53,7 +62,22 @@ public final class LookupKeys {
         }
         collect(resource, keys);
         keys.addAll(ofServices(resource));
+        RELATED_CLAIM.all(resource).forEach(related -> {
+            keys.add(HAS_RELATED_CLAIM);
+            keys.addAll(related(ofTarget(related), related));
+        });
         return keys;
+    }
+
+    /** Returns the keys of the claims that name the given claim in {@code Claim.related}, by id or by identifier. */
+    public static Set<String> ofClaimsRelatedTo(JsonNode claim) {
+        return related(claim.path("id").asText(), claim);
+    }
+
+    private static Set<String> related(String id, JsonNode holder) {
+        return Stream.concat(Stream.of(id), ofIdentifiers(holder).stream())
+                .map(name -> "related to " + name)
+                .collect(Collectors.toSet());
     }
 
     private static void collect(JsonNode node, Set<String> keys) {
@@ -127,7 +151,27 @@ public final class LookupKeys {
 
     /** Returns the key that two resources share if their {@link #content} is equal. */
     public static String ofContent(JsonNode resource) {
-        return "content " + content(resource).hashCode();
+        return "content " + hash(content(resource));
+    }
+
+    /** The result is stored, so it must not depend on the hash codes of a JSON library, or on a number's notation. */
+    private static int hash(JsonNode node) {
+        if (node.isValueNode()) {
+            return node.isNumber()
+                    ? Double.hashCode(node.doubleValue())
+                    : node.asText().hashCode();
+        }
+        int hash = 0;
+        if (node.isArray()) {
+            for (JsonNode element : node) {
+                hash = 31 * hash + hash(element);
+            }
+            return hash;
+        }
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            hash += field.getKey().hashCode() ^ hash(field.getValue());
+        }
+        return hash;
     }
 
     /** Returns a shallow copy of a resource without its id, meta and narrative. */

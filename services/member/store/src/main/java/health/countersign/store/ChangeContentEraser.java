@@ -58,6 +58,8 @@ public record ChangeContentEraser(SqlSession session) {
             Map.entry("current_entries", "DELETE FROM current_entries WHERE ord IN " + MARKED),
             Map.entry("resources", "DELETE FROM resources WHERE ord IN " + MARKED),
             Map.entry("receivable_cards", "DELETE FROM receivable_cards WHERE card = ?"),
+            Map.entry("receivable_claims", "DELETE FROM receivable_claims WHERE card = ?"),
+            Map.entry("account_keys", "DELETE FROM account_keys WHERE ord IN " + MARKED),
             Map.entry("authorization_index", "DELETE FROM authorization_index WHERE card = ?"),
             Map.entry("resource_keys", "DELETE FROM resource_keys WHERE ord IN " + MARKED),
             Map.entry("match_keys", "DELETE FROM match_keys WHERE ord IN " + MARKED),

@@ -6,6 +6,7 @@ import health.countersign.store.engine.DatabaseDialect;
 import health.countersign.store.engine.KeyColumn;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreMetadata;
+import health.countersign.store.entry.LookupKeyIndex;
 import health.countersign.store.entry.PatientIndex;
 import health.countersign.store.receivable.StaleReceivableTable;
 import java.io.IOException;
@@ -48,6 +49,7 @@ record StoreUpgrader(DatabaseDialect engine) {
             new ChangeContentEraser(session).reapplyOwnCopyErasures();
             new ErasureTombstoneWriter(session).completeHistory();
             new StaleReceivableTable(session).markUntrackedChanges();
+            LookupKeyIndex.requestMissingKeys(session);
             StoreMetadata meta = new StoreMetadata(session);
             if (meta.get(GENERATION).isEmpty()) {
                 new InitialSyncTracker(session).begin();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Renders a patient's accounts as JSON.
@@ -30,39 +31,41 @@ import java.util.function.BiPredicate;
  */
 record AccountRenderer(
         PatientClaims claims, BiPredicate<JsonNode, ClaimSummary> isUncertain, AuthorizationFlags flags) {
-    /** Returns the accounts with their claims, debtors and postings. */
-    ArrayNode accounts() {
+    /** Returns the accounts with their claims, debtors and postings. Each is rendered only when it is consumed. */
+    Stream<ObjectNode> accounts() {
         Map<String, JsonNode> resources = new HashMap<>();
         claims.index().claims().forEach(claim -> resources.put(claim.path("id").asText(), claim));
-        ArrayNode accounts = JsonNodeFactory.instance.arrayNode();
-        for (Account account : claims.book().accounts()) {
-            JsonNode provider = resources.get(account.id()).path("provider");
-            ObjectNode node = accounts.addObject()
-                    .put("id", account.id())
-                    .put(
-                            "provider",
-                            provider.path("display")
-                                    .asText(provider.at("/identifier/value").asText()))
-                    .put("currency", account.currency())
-                    .put(
-                            "incomplete",
-                            account.claims().stream()
-                                    .anyMatch(claim -> isUncertain.test(resources.get(claim.id()), claim)));
-            putAmount(node, "balance", account.balance());
-            node.set(
-                    "findings",
-                    AuthorizationFlags.codes(account.claims().stream()
-                            .flatMap(claim -> flags.onBill(claim.id()).stream())
-                            .toList()));
-            ArrayNode debtors = node.putArray("debtors");
-            account.debts()
-                    .forEach((debtor, amount) -> putAmount(describe(debtors.addObject(), debtor), "balance", amount));
-            ArrayNode rows = node.putArray("claims");
-            account.claims().forEach(claim -> addClaim(rows.addObject(), resources.get(claim.id()), claim));
-            ArrayNode postings = node.putArray("postings");
-            account.postings().forEach(posting -> addPosting(postings.addObject(), posting));
-        }
-        return accounts;
+        return claims.book().accounts().stream().map(account -> render(account, resources));
+    }
+
+    private ObjectNode render(Account account, Map<String, JsonNode> resources) {
+        JsonNode provider = resources.get(account.id()).path("provider");
+        ObjectNode node = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", account.id())
+                .put(
+                        "provider",
+                        provider.path("display")
+                                .asText(provider.at("/identifier/value").asText()))
+                .put("currency", account.currency())
+                .put(
+                        "incomplete",
+                        account.claims().stream()
+                                .anyMatch(claim -> isUncertain.test(resources.get(claim.id()), claim)));
+        putAmount(node, "balance", account.balance());
+        node.set(
+                "findings",
+                AuthorizationFlags.codes(account.claims().stream()
+                        .flatMap(claim -> flags.onBill(claim.id()).stream())
+                        .toList()));
+        ArrayNode debtors = node.putArray("debtors");
+        account.debts()
+                .forEach((debtor, amount) -> putAmount(describe(debtors.addObject(), debtor), "balance", amount));
+        ArrayNode rows = node.putArray("claims");
+        account.claims().forEach(claim -> addClaim(rows.addObject(), resources.get(claim.id()), claim));
+        ArrayNode postings = node.putArray("postings");
+        account.postings().forEach(posting -> addPosting(postings.addObject(), posting));
+        return node;
     }
 
     private void addClaim(ObjectNode row, JsonNode resource, ClaimSummary claim) {

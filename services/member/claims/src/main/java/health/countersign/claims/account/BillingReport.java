@@ -1,7 +1,6 @@
 package health.countersign.claims.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.accounts.account.ClaimSummary;
@@ -41,7 +40,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -103,12 +104,15 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                 .ofCard(card, type).stream().anyMatch(access::allows);
     }
 
-    /** Returns the accounts of a card and its linked cards. An insurer gets no entries of other insurers. */
-    public ArrayNode accounts(CardId card) {
+    /**
+     * Returns the accounts of a card and its linked cards. An insurer gets no entries of other insurers. The stream
+     * reads the store, so it must be consumed within the same read.
+     */
+    public Stream<ObjectNode> accounts(CardId card) {
         PatientClaims claims = PatientClaims.forReports(self, access, card);
-        ArrayNode accounts = new AccountRenderer(claims, uncertainty(claims), flags(claims)).accounts();
-        new AccountSourceRenderer(access.session(), card, claims).addTo(accounts);
-        return accounts;
+        return new AccountRenderer(claims, uncertainty(claims), flags(claims))
+                .accounts()
+                .map(new AccountSourceRenderer(access.session(), claims)::addTo);
     }
 
     private AuthorizationFlags flags(PatientClaims claims) {
@@ -158,11 +162,12 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
         return rows;
     }
 
-    /** Returns the lists on which the claims of a card are now, or will be once they are past due. */
-    public List<ReceivableIndexTable.Listing> listings(PatientClaims claims, CardId card) {
-        List<ReceivableIndexTable.Listing> listings = new ArrayList<>();
+    /** Returns the lists on which each claim of a card is now, or will be once it is past due, by the claim's id. */
+    public Map<String, List<ReceivableIndexTable.Listing>> listings(PatientClaims claims, CardId card) {
+        Map<String, List<ReceivableIndexTable.Listing>> byClaim = new HashMap<>();
         for (JsonNode claim : claims.on(card)) {
             CurrentResourceVersion entry = claims.entry(claim);
+            List<ReceivableIndexTable.Listing> listings = byClaim.computeIfAbsent(entry.id(), id -> new ArrayList<>());
             Optional<ClaimSummary> summary = claims.book().summary(claim);
             String author = new ResourceRepository(access.session())
                     .content(entry)
@@ -177,7 +182,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                             payer,
                             Optional.of(claimDate(claim)).filter(day -> list == ReceivableList.OVERDUE))));
         }
-        return listings;
+        return byClaim;
     }
 
     private boolean isForOtherInsurer(CardId card, JsonNode claim) {

@@ -1,7 +1,6 @@
 package health.countersign.claims.account;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.claims.authorization.AuthorizationReport;
 import health.countersign.domain.CardId;
@@ -11,23 +10,29 @@ import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
-import health.countersign.restapi.JsonResponseBuilder;
+import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** The endpoints that show who owes what for a patient's care, and which care the payers have authorized. */
 public record CardAccountsApi(LocalMember self, StoreExecutor store, AccessAuditor auditor) {
-    private record Result(ObjectNode body, List<CardId> cards) {}
+    private record Result(Buffer body, List<CardId> cards) {}
+
+    private interface RowSource {
+        Stream<? extends JsonNode> rows(ResourceAccessPolicy access, CardId card);
+    }
 
     public void mount(Router router) {
         router.get("/v1/cards/:card/accounts").handler(context -> list(context, "accounts", this::accounts));
@@ -35,46 +40,47 @@ public record CardAccountsApi(LocalMember self, StoreExecutor store, AccessAudit
                 .handler(context -> list(context, "authorizations", this::authorizations));
     }
 
-    private ArrayNode accounts(ResourceAccessPolicy access, CardId card) {
+    private Stream<ObjectNode> accounts(ResourceAccessPolicy access, CardId card) {
         return new BillingReport(self, access, LocalDate.ofInstant(access.now(), ZoneOffset.UTC)).accounts(card);
     }
 
-    private ArrayNode authorizations(ResourceAccessPolicy access, CardId card) {
-        return new AuthorizationReport(self, access).timelines(card);
+    private Stream<JsonNode> authorizations(ResourceAccessPolicy access, CardId card) {
+        return new AuthorizationReport(self, access).timelines(card).valueStream();
     }
 
-    private void list(RoutingContext context, String name, BiFunction<ResourceAccessPolicy, CardId, ArrayNode> source) {
+    private void list(RoutingContext context, String name, RowSource source) {
         CardReadPolicy reader = CardReadPolicy.ofFilteredRoute(context, self.id());
         CardId card = RequestParameterParser.card(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         store.read(Cancellation.of(context), session -> read(session, reader, card, name, source))
                 .compose(result -> auditor.record(reader.caller(), result.cards(), name, purpose)
                         .map(result.body()))
-                .compose(body -> JsonResponseBuilder.ok(body).send(context))
+                .compose(body -> ApiResponse.json(200, body).send(context))
                 .onFailure(context::fail);
     }
 
-    private Result read(
-            SqlSession session,
-            CardReadPolicy reader,
-            CardId card,
-            String name,
-            BiFunction<ResourceAccessPolicy, CardId, ArrayNode> source) {
+    private Result read(SqlSession session, CardReadPolicy reader, CardId card, String name, RowSource source) {
         reader.require(session, card);
         if (self.visibleParties(session, card).isEmpty()) {
             throw Problems.notFound();
         }
         ResourceAccessPolicy access = reader.entries(session);
-        ObjectNode body = JsonNodeFactory.instance.objectNode();
-        ArrayNode rows = body.putArray(name);
         if (!access.lists(card)) {
             // The entries of linked cards would tell whose card this is.
-            return new Result(body, List.of(card));
+            return new Result(serialize(name, Stream.empty()), List.of(card));
         }
-        rows.addAll(source.apply(access, card));
         return new Result(
-                body,
+                serialize(name, source.rows(access, card)),
                 new LinkedCardFinder(session)
                         .of(card).stream().filter(access::lists).toList());
+    }
+
+    /** Serializes one row at a time, because a JSON tree takes several times the memory of its text. */
+    private static Buffer serialize(String name, Stream<? extends JsonNode> rows) {
+        Buffer body = Buffer.buffer("{\"" + name + "\":[");
+        int start = body.length();
+        rows.forEachOrdered(
+                row -> body.appendString(body.length() > start ? "," : "").appendBytes(FhirJsonCodec.bytes(row)));
+        return body.appendString("]}");
     }
 }

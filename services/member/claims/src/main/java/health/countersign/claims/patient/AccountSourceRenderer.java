@@ -3,14 +3,11 @@ package health.countersign.claims.patient;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
-import health.countersign.member.billing.BillingEntryLoader;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
-import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.HashMap;
@@ -24,28 +21,25 @@ import java.util.stream.Stream;
 public final class AccountSourceRenderer {
     private final ResourceRepository resources;
     private final PatientClaims claims;
-    private final Map<String, CurrentResourceVersion> stored = new HashMap<>();
+    private final Map<String, JsonNode> byReference = new HashMap<>();
 
     /**
      * Creates the renderer for one request.
      *
-     * @param claims the claims of the card and its linked cards, from which the accounts were rendered
+     * @param claims the claims from which the accounts are rendered
      */
-    public AccountSourceRenderer(SqlSession session, CardId card, PatientClaims claims) {
+    public AccountSourceRenderer(SqlSession session, PatientClaims claims) {
         this.resources = new ResourceRepository(session);
         this.claims = claims;
-        BillingEntryLoader.entriesOf(resources, new LinkedCardFinder(resources).of(card))
-                .forEach(entry -> stored.put(entry.type() + "/" + entry.name(), entry));
+        claims.resources().forEach(resource -> byReference.put(reference(resource), resource));
     }
 
-    public void addTo(ArrayNode accounts) {
-        Map<String, JsonNode> byReference = new HashMap<>();
-        claims.index().claims().forEach(claim -> byReference.put(reference(claim), claim));
-        for (JsonNode account : accounts) {
-            account.path("claims")
-                    .forEach(row -> addToClaim(
-                            (ObjectNode) row, byReference.get(row.path("claim").asText())));
-        }
+    /** Modifies an account, and returns it. */
+    public ObjectNode addTo(ObjectNode account) {
+        account.path("claims")
+                .forEach(row -> addToClaim(
+                        (ObjectNode) row, byReference.get(row.path("claim").asText())));
+        return account;
     }
 
     private void addToClaim(ObjectNode row, JsonNode claim) {
@@ -57,11 +51,15 @@ public final class AccountSourceRenderer {
                                 .map(payment -> payment.version().resource()))
                 .map(AccountSourceRenderer::reference)
                 .distinct()
-                .filter(stored::containsKey)
-                .forEach(source -> sources.addObject()
-                        .put("source", source)
-                        .put("card", stored.get(source).card().value())
-                        .put("entry", stored.get(source).id()));
+                .filter(byReference::containsKey)
+                .forEach(source -> {
+                    CurrentResourceVersion entry =
+                            claims.loader().origin(byReference.get(source)).entry();
+                    sources.addObject()
+                            .put("source", source)
+                            .put("card", entry.card().value())
+                            .put("entry", entry.id());
+                });
     }
 
     public static boolean isConfidential(ResourceRepository resources, CurrentResourceVersion entry) {

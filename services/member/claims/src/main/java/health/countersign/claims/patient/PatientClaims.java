@@ -2,6 +2,7 @@ package health.countersign.claims.patient;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.accounts.account.AccountBook;
+import health.countersign.accounts.account.AccountKeys;
 import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
@@ -48,26 +49,44 @@ public record PatientClaims(
         BillingEntryLoader loader) {
     /** Loads the committed entries that the caller may read, from a card and its linked cards. */
     public static PatientClaims of(Epoch epoch, ResourceAccessPolicy access, CardId card) {
-        return load(epoch, access, card, (loader, resources) -> resources);
+        Set<CardId> cards = new LinkedCardFinder(access.session()).of(card);
+        return load(epoch, access, cards, entriesOf(access, cards), (loader, resources) -> resources);
     }
 
     /** Loads the entries like {@link #of}, but gives an insurer none that concern only other insurers. */
     public static PatientClaims forReports(LocalMember self, ResourceAccessPolicy access, CardId card) {
+        Set<CardId> cards = new LinkedCardFinder(access.session()).of(card);
+        return forReports(self, access, cards, entriesOf(access, cards));
+    }
+
+    /**
+     * Loads only some accounts for a report.
+     *
+     * @param cards all cards of the patient
+     * @param entries the entries to load, which must include all that are {@linkplain AccountKeys related} to them
+     */
+    public static PatientClaims forReports(
+            LocalMember self, ResourceAccessPolicy access, Set<CardId> cards, List<CurrentResourceVersion> entries) {
         return load(
                 self.epoch(),
                 access,
-                card,
+                cards,
+                entries,
                 (loader, resources) -> new OtherInsurerFilter(self, access.session(), loader).apply(resources));
+    }
+
+    private static List<CurrentResourceVersion> entriesOf(ResourceAccessPolicy access, Set<CardId> cards) {
+        return BillingEntryLoader.entriesOf(new ResourceRepository(access.session()), cards);
     }
 
     private static PatientClaims load(
             Epoch epoch,
             ResourceAccessPolicy access,
-            CardId card,
+            Set<CardId> cards,
+            List<CurrentResourceVersion> entries,
             BiFunction<BillingEntryLoader, List<JsonNode>, List<JsonNode>> filter) {
         ResourceRepository resources = new ResourceRepository(access.session());
-        Set<CardId> cards = new LinkedCardFinder(resources).of(card);
-        List<CurrentResourceVersion> stored = BillingEntryLoader.entriesOf(resources, cards).stream()
+        List<CurrentResourceVersion> stored = entries.stream()
                 .filter(entry -> !isConcealed(access, entry))
                 .toList();
         BillingEntryLoader loader = new BillingEntryLoader(

@@ -1,9 +1,6 @@
 package health.countersign.claims.receivable;
 
 import health.countersign.claims.account.BillingReport;
-import health.countersign.claims.authorization.AuthorizationQuery;
-import health.countersign.claims.authorization.AuthorizationReport;
-import health.countersign.claims.patient.PatientClaims;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Digest;
 import health.countersign.domain.Epoch;
@@ -21,7 +18,7 @@ import health.countersign.store.entry.LinkedCardGroup;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.PartialCardTable;
 import health.countersign.store.proposal.RestrictionTable;
-import health.countersign.store.receivable.AuthorizationIndexTable;
+import health.countersign.store.receivable.AccountIndexTable;
 import health.countersign.store.receivable.ReceivableIndexTable;
 import health.countersign.store.receivable.StaleReceivableTable;
 import java.nio.charset.StandardCharsets;
@@ -44,19 +41,16 @@ public record ReceivableIndex(LocalMember self, SqlSession session) {
     private static final String BASIS = "receivable index basis";
 
     /** Increase this number if a release puts the same entries on other lists. Its first start rebuilds the index. */
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(ReceivableIndex.class);
 
     /**
      * The new index rows of a card.
      *
-     * @param listings empty if the card cannot be indexed, so that every list must examine it
+     * @param rows empty if the card cannot be indexed, so that every list must examine it
      */
-    record Update(StaleReceivableTable.Mark mark, String basis, Optional<Listings> listings) {}
-
-    record Listings(
-            List<ReceivableIndexTable.Listing> receivables, List<AuthorizationIndexTable.Listing> authorizations) {}
+    record Update(StaleReceivableTable.Mark mark, String basis, Optional<IndexRows> rows) {}
 
     /** Returns up to {@code limit} cards in ascending order. No card that has a matching claim is skipped. */
     List<CardId> candidates(ReceivableIndexTable.Query query, Optional<CardId> after, int limit) {
@@ -101,7 +95,7 @@ public record ReceivableIndex(LocalMember self, SqlSession session) {
                     basis,
                     canChangeWithoutMark(mark.card(), now)
                             ? Optional.empty()
-                            : Optional.of(listings(report, mark.card())));
+                            : Optional.of(new IndexRowCalculator(report, mark).compute()));
         } catch (StoreException unavailable) {
             throw unavailable;
         } catch (RuntimeException failure) {
@@ -114,29 +108,19 @@ public record ReceivableIndex(LocalMember self, SqlSession session) {
         }
     }
 
-    private Listings listings(BillingReport report, CardId card) {
-        PatientClaims claims = PatientClaims.forReports(self, report.access(), card);
-        return new Listings(
-                report.listings(claims, card),
-                new AuthorizationReport(self, report.access())
-                        .rows(claims, card).stream()
-                                .flatMap(AuthorizationQuery::listingsOf)
-                                .toList());
-    }
-
     /** Stores computed rows, unless their card or the consortium has changed since they were computed. */
     void store(Update update) {
         if (!isBuiltOn(update.basis())) {
             return;
         }
         StaleReceivableTable stale = new StaleReceivableTable(session);
-        if (update.listings().isEmpty()) {
-            stale.makePermanent(update.mark());
+        CardId card = update.mark().card();
+        if (update.rows().isEmpty()) {
+            if (stale.makePermanent(update.mark())) {
+                new AccountIndexTable(session, card).clear();
+            }
         } else if (stale.remove(update.mark())) {
-            new ReceivableIndexTable(session)
-                    .put(update.mark().card(), update.listings().get().receivables());
-            new AuthorizationIndexTable(session)
-                    .put(update.mark().card(), update.listings().get().authorizations());
+            update.rows().get().store(session, card);
         }
     }
 

@@ -140,7 +140,7 @@ class AccountReimportTest {
 
     private ArrayNode accounts() {
         InMemoryConsortium.MemberNode office = server.consortium().member(OFFICE);
-        return office.read(session ->
-                new BillingReport(office.self(), office.staffAccess(session), LocalDate.of(2026, 3, 1)).accounts(card));
+        return office.read(session -> BillingTestBase.accountsOf(
+                new BillingReport(office.self(), office.staffAccess(session), LocalDate.of(2026, 3, 1)), card));
     }
 }

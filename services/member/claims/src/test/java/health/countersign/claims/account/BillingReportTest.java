@@ -110,7 +110,7 @@ class BillingReportTest extends ClaimTestBase {
         write(INSURER, PAID);
 
         List<JsonNode> accounts =
-                query(SECOND, report -> report.accounts(card).valueStream().toList());
+                query(SECOND, report -> BillingTestBase.accountsOf(report, card).valueStream().toList());
 
         assertThat(accounts).singleElement().satisfies(account -> {
             assertThat(account.path("claims").findValuesAsText("entry")).containsExactly("c2");

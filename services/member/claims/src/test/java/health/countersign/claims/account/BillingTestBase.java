@@ -1,6 +1,9 @@
 package health.countersign.claims.account;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.claims.patient.ReceivableList;
+import health.countersign.domain.CardId;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.restriction.ClaimTestBase;
@@ -50,6 +53,11 @@ public abstract class BillingTestBase extends ClaimTestBase {
                 .map(row -> row.path("number").asText() + " "
                         + row.path("state").asText() + (row.path("incomplete").asBoolean() ? " incomplete" : ""))
                 .toList();
+    }
+
+    /** Renders all accounts of a card. */
+    public static ArrayNode accountsOf(BillingReport report, CardId card) {
+        return JsonNodeFactory.instance.arrayNode().addAll(report.accounts(card).toList());
     }
 
     protected <T> T query(String organization, Function<BillingReport, T> query) {

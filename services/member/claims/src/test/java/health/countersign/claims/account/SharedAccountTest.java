@@ -189,7 +189,7 @@ class SharedAccountTest extends BillingTestBase {
         send(B, notice("n1", "c3", "active"));
         send(B, bill("c4", INSURER));
         send(B, bill("c4", INSURER, "'status':'cancelled'"));
-        ArrayNode accounts = query(B, report -> report.accounts(card));
+        ArrayNode accounts = query(B, report -> accountsOf(report, card));
         List<String> rows = rows(B);
 
         for (String id : List.of("to-c3", "c4", "to-c2", "n1", "c1", "to-c1", "appeal")) {
@@ -201,7 +201,7 @@ class SharedAccountTest extends BillingTestBase {
                     new Content.Entry(entry.type(), id, Bytes.of(body.getBytes(StandardCharsets.UTF_8))));
 
             assertThat(rows(B)).as(id).isEqualTo(rows);
-            assertThat(this.<ArrayNode>query(B, report -> report.accounts(card)))
+            assertThat(this.<ArrayNode>query(B, report -> accountsOf(report, card)))
                     .as(id)
                     .isEqualTo(accounts);
         }
@@ -271,7 +271,7 @@ class SharedAccountTest extends BillingTestBase {
     }
 
     private List<String> postings(String organization) {
-        return query(organization, report -> report.accounts(card))
+        return query(organization, report -> accountsOf(report, card))
                 .valueStream()
                 .flatMap(account -> account.path("postings").valueStream())
                 .map(posting -> posting.path("kind").asText() + " "
@@ -284,11 +284,12 @@ class SharedAccountTest extends BillingTestBase {
         LocalMember clinic = member(CLINIC).self();
         Caller staff = new Caller(clinic.id(), Set.of("cards:read"), "staff", now);
         return member(CLINIC)
-                .read(session -> new BillingReport(
+                .read(session -> accountsOf(
+                        new BillingReport(
                                 clinic,
                                 ResourceAccessPolicy.of(
                                         new ResourceRepository(session), staff, SmartScopeOperation.READ),
-                                TODAY)
-                        .accounts(card));
+                                TODAY),
+                        card));
     }
 }

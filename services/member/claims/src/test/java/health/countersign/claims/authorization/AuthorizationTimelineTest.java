@@ -46,7 +46,7 @@ class AuthorizationTimelineTest extends AuthorizationReportTestBase {
         assertThat(row.at("/items/0/approved")).hasToString("[{\"code\":\"72148\",\"quantity\":1}]");
         assertThat(values(row, "elapsedSeconds", "timesConfirmed", "incomplete"))
                 .isEqualTo("90 true false");
-        JsonNode accounts = query(OFFICE, report -> report.accounts(card));
+        JsonNode accounts = query(OFFICE, report -> accountsOf(report, card));
         assertThat(accounts).hasSize(1);
         assertThat(accounts.at("/0/postings").findValuesAsText("kind")).containsOnly("charge", "payer");
         assertThat(accounts.at("/0/findings/0").asText()).isEqualTo("authorization-ignored");

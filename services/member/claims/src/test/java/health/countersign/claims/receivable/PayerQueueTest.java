@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.claims.account.BillingReport;
+import health.countersign.claims.account.BillingTestBase;
 import health.countersign.claims.citation.CitedCareRenderer;
 import health.countersign.claims.patient.ReceivableList;
 import health.countersign.domain.ChangeId;
@@ -43,7 +44,7 @@ class PayerQueueTest extends ClaimTestBase {
         assertThat(queue()).singleElement().asString().contains("\"lists\":[\"open\",\"unanswered\"");
 
         write(INSURER, payment("r1", 7, 40));
-        JsonNode claim = query(report -> report.accounts(card)).get(0).at("/claims/0");
+        JsonNode claim = query(report -> BillingTestBase.accountsOf(report, card)).get(0).at("/claims/0");
         assertThat(queue()).hasSize(1);
         assertThat(claim.path("undecidedRest").decimalValue()).isEqualByComparingTo("60");
         assertThat(claim.at("/decisions/0/lines"))

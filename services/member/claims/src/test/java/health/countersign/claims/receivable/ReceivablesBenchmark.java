@@ -77,7 +77,7 @@ class ReceivablesBenchmark {
                 double[] millis = medians(List.of(
                         () -> new AccountBook(index, payment -> false),
                         load,
-                        () -> store.query(report -> report.accounts(card)),
+                        () -> store.query(report -> report.accounts(card).toList()),
                         () -> store.query(report -> report.receivables(card, ReceivableList.ALL, 30)),
                         () -> store.mark(card)));
                 System.out.printf(

@@ -2,6 +2,7 @@ package health.countersign.member.billing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.accounts.account.AccountKeys;
 import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
@@ -118,6 +119,20 @@ public final class BillingEntryLoader {
     /** Returns the earlier versions of a loaded entry, oldest first. */
     public List<JsonNode> earlierVersions(JsonNode current) {
         return earlierVersions.getOrDefault(current, List.of());
+    }
+
+    /** Returns the current versions that have been loaded, in no particular order. */
+    public Stream<JsonNode> loaded() {
+        return origins.keySet().stream();
+    }
+
+    /** Returns the keys that relate a loaded entry to the other entries of its account. */
+    public AccountKeys accountKeys(JsonNode current) {
+        CurrentResourceVersion entry = origin(current).entry();
+        return AccountKeys.of(
+                List.of(entry.id(), entry.name(), entry.globalId()),
+                Stream.concat(earlierVersions(current).stream(), Stream.of(current))
+                        .toList());
     }
 
     /** Returns whether a loaded version is by an insurer that does not also bill. */

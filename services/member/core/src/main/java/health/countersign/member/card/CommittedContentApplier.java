@@ -35,6 +35,9 @@ import java.util.stream.Collectors;
 
 /** Updates a card with the content of each committed change, as soon as that content is available. */
 public record CommittedContentApplier(LocalMember self, SqlSession session, Instant now) {
+    /** The sections whose changes do not affect the parties, links or locks of a card. */
+    private static final Set<Section> ACCOUNT_SECTIONS = Set.of(Section.MEDICAL, Section.BILLING, Section.INSURANCE);
+
 
     /**
      * Makes the entries of a committed change the card's current versions. An entry is skipped if a later change has
@@ -57,10 +60,9 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
 
     private void materialize(Proposal proposal, Predicate<TouchKey> isCurrent, boolean justCommitted) {
         Header header = proposal.header();
-        StaleReceivableTable receivables = new StaleReceivableTable(session);
         if (header.section() == Section.IDENTITY || header.handover().isPresent()) {
             // The cards that this change unlinks cannot be found afterward.
-            receivables.mark(header.card());
+            new StaleReceivableTable(session).mark(header.card());
         }
         if (header.erasure().isPresent() || self.isErased(session, header)) {
             return;
@@ -81,9 +83,20 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
             // Content that arrives after its header can hold a refusal that the header does not publish.
             new RestrictionCheckQueue(session).schedule(header.card(), now);
         }
+        markReceivables(proposal, entries.stream().map(EntryKey::type).collect(Collectors.toSet()));
+    }
+
+    private void markReceivables(Proposal proposal, Set<String> types) {
+        Header header = proposal.header();
+        StaleReceivableTable receivables = new StaleReceivableTable(session);
         // On a locked card, the author of a visit keeps the claims that bill it.
-        if (header.section() != Section.MEDICAL
-                || entries.stream().anyMatch(entry -> entry.type().equals("Encounter"))) {
+        if (header.section() == Section.MEDICAL && !types.contains("Encounter")) {
+            return;
+        }
+        // A Coverage can name the payer of any claim.
+        if (ACCOUNT_SECTIONS.contains(header.section()) && header.handover().isEmpty() && !types.contains("Coverage")) {
+            receivables.markPartial(header.card(), proposal.id());
+        } else {
             receivables.mark(header.card());
         }
     }

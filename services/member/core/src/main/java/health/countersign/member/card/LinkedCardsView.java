@@ -9,7 +9,6 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ReviewerCardView;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,8 +43,8 @@ final class LinkedCardsView implements ReviewerCardView {
     /** The views of the linked cards, loaded on first use. */
     private Map<CardId, StoredCardView> linked;
 
-    /** The targets by their ids and global ids, loaded on first use. Those of the reviewed card come first. */
-    private Map<String, List<Target>> targets;
+    /** The targets that have been looked up, by their id or global id. */
+    private final Map<String, List<Target>> targets = new HashMap<>();
 
     private record Target(CardId card, String type, String id, String globalId) {}
 
@@ -96,7 +95,7 @@ final class LinkedCardsView implements ReviewerCardView {
     public Set<String> withAliases(Set<String> keys) {
         Set<String> all = new HashSet<>(keys);
         keys.stream()
-                .flatMap(key -> targets().getOrDefault(key, List.of()).stream())
+                .flatMap(key -> targets(key).stream())
                 .forEach(target -> all.addAll(List.of(target.id(), target.globalId())));
         return all;
     }
@@ -113,33 +112,29 @@ final class LinkedCardsView implements ReviewerCardView {
         return linked;
     }
 
-    private Map<String, List<Target>> targets() {
-        if (targets == null) {
-            targets = new HashMap<>();
-            if (!linked().isEmpty()) {
-                addTargets(card, own);
-                linked().forEach(this::addTargets);
-            }
+    /** Returns the targets that have an id or a global id. Those of the reviewed card come first. */
+    private List<Target> targets(String name) {
+        if (linked().isEmpty() || !FhirReference.isId(name)) {
+            return List.of();
         }
-        return targets;
+        return targets.computeIfAbsent(
+                name,
+                key -> Stream.concat(Stream.of(Map.entry(card, own)), linked().entrySet().stream())
+                        .flatMap(holder -> targetsOn(holder.getKey(), holder.getValue(), name))
+                        .toList());
     }
 
-    private void addTargets(CardId holder, StoredCardView view) {
-        for (String type : TARGET_TYPES) {
-            view.ids(type).forEach(id -> {
-                Target target = new Target(holder, type, id, FhirIdAndSearchIndex.globalId(holder, type, id));
-                Stream.of(id, target.globalId())
-                        .forEach(key -> targets.computeIfAbsent(key, first -> new ArrayList<>())
-                                .add(target));
-            });
-        }
+    private static Stream<Target> targetsOn(CardId holder, StoredCardView view, String name) {
+        return TARGET_TYPES.stream()
+                .flatMap(type -> view.idsOf(type, name)
+                        .map(id -> new Target(holder, type, id, FhirIdAndSearchIndex.globalId(holder, type, id))));
     }
 
     /** Finds the claim or response to which an entry of the given card refers, preferably on that card. */
     private Optional<Target> resolve(CardId from, FhirReference reference) {
         return reference.isLocal()
                         && reference.type().map(TARGET_TYPES::contains).orElse(true)
-                ? targets().getOrDefault(reference.id(), List.of()).stream()
+                ? targets(reference.id()).stream()
                         .filter(target -> reference.refersTo(target.type(), reference.id()))
                         .min(Comparator.comparing(target -> !target.card().equals(from)))
                 : Optional.empty();

@@ -12,8 +12,8 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.entry.EntryTable.LiveVersion;
-import health.countersign.store.entry.EntryTable.VersionLocation;
 import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.LookupKeyIndex;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class StoredCardView implements ReviewerCardView {
     private final Map<String, List<LiveVersion>> versionsById = new HashMap<>();
 
     private final Map<String, List<CardEntry>> entriesByType = new HashMap<>();
-    private final Map<String, EntryKeyIndex> indexesByType = new HashMap<>();
+    private final Map<String, TypeView> viewsByType = new HashMap<>();
 
     private StoredCardView(
             LocalMember self,
@@ -150,25 +150,20 @@ public final class StoredCardView implements ReviewerCardView {
 
     @Override
     public Stream<CardEntry> entries(String type) {
-        return entriesByType
-                .computeIfAbsent(
-                        type,
-                        key -> locate(type).stream()
-                                .map(version -> resources.entry(load(version)))
-                                .toList())
-                .stream();
+        return entriesByType.computeIfAbsent(type, key -> view(type).readAll()).stream();
     }
 
     @Override
     public Stream<CardEntry> entries(String type, Set<String> keys) {
-        return indexesByType
-                .computeIfAbsent(type, key -> new EntryKeyIndex(locate(type), resources, this::load))
-                .find(keys);
+        return view(type).find(keys);
     }
 
-    /** Returns the ids of the entries of a type, without reading the committed entries. */
-    Stream<String> ids(String type) {
-        return locate(type).stream().map(VersionLocation::id);
+    /** Returns the ids of the entries of a type that have the given id or global id. */
+    Stream<String> idsOf(String type, String name) {
+        Optional<String> local = stored(new FhirReference(FhirReference.Kind.LOCAL, Optional.of(type), name))
+                .map(EntryVersion::id);
+        Optional<String> global = FhirReference.isGlobalId(name) ? view(type).findId(name) : Optional.empty();
+        return Stream.concat(local.stream(), global.stream());
     }
 
     /** Returns this view together with the claims, responses and payments of the patient's linked cards. */
@@ -186,22 +181,15 @@ public final class StoredCardView implements ReviewerCardView {
         });
     }
 
-    /** Returns the versions that this view shows of the entries of a type. */
-    private List<VersionLocation> locate(String type) {
-        Map<String, VersionLocation> latest = new LinkedHashMap<>();
-        entries.currentLocations(card, type).forEach(version -> latest.put(version.id(), version));
-        entries.proposed(card, type, includeOwn).forEach(entry -> {
-            VersionLocation existing = latest.get(entry.id());
-            boolean keep = existing != null && dependencies.contains(existing.change()) && !isDependency(entry);
-            if (!keep) {
-                latest.put(entry.id(), new VersionLocation(entry.id(), entry.change(), entry.position()));
-            }
-        });
-        return List.copyOf(latest.values());
-    }
-
-    private EntryVersion load(VersionLocation version) {
-        return entries.at(version.change(), version.position()).orElseThrow();
+    private TypeView view(String type) {
+        return viewsByType.computeIfAbsent(
+                type,
+                key -> new TypeView(
+                        new LookupKeyIndex(entries.session(), card),
+                        resources,
+                        type,
+                        dependencies,
+                        entries.proposed(card, type, includeOwn)));
     }
 
     private static Optional<EntryVersion> last(Stream<EntryVersion> versions) {

@@ -17,6 +17,7 @@ import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.TouchVersionTable;
+import health.countersign.store.receivable.StaleReceivableTable;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -88,6 +89,8 @@ public record WithheldChangeApplier(LocalMember self, SqlSession session, Instan
                 int slash = name.indexOf('/');
                 String type = name.substring(0, slash);
                 String id = name.substring(slash + 1);
+                // The removed entry no longer leads to its account, so all accounts must be computed again.
+                new StaleReceivableTable(session).mark(card);
                 new RemovedResourceLog(session).addWithheld(card, type, id);
                 new RestrictedChangeTable(session).withholdEntry(card, type, id);
             }

@@ -22,7 +22,9 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.LookupKeyIndex;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.VisitMonthKeys;
 import health.countersign.store.proposal.ProposalTable;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -42,7 +44,6 @@ import java.util.stream.Stream;
 public record BillableVisitFinder(LocalMember self, SqlSession session, Instant now) {
     private static final String ENCOUNTER = "Encounter";
     private static final Set<String> NO_CARE = Set.of("planned", "cancelled", "entered-in-error");
-    private static final Set<String> ONGOING = Set.of("arrived", "triaged", "in-progress", "onleave");
     private static final Set<String> PROVIDERS = Set.of("Organization", "Practitioner", "PractitionerRole", "Location");
 
     /**
@@ -128,7 +129,7 @@ public record BillableVisitFinder(LocalMember self, SqlSession session, Instant 
                 .of(card).stream()
                         .filter(joined -> self.shares(session, joined, requester))
                         .filter(joined -> requester.equals(self.id()) || !disclosure.isRestrictedFor(joined, requester))
-                        .flatMap(joined -> new ResourceRepository(session).ofCard(joined, ENCOUNTER).stream())
+                        .flatMap(joined -> candidates(joined, query))
                         .flatMap(visit -> toPastVisit(visit, query.zone()).stream())
                         .filter(visit -> !visit.first.isAfter(query.to()) && !visit.last.isBefore(query.from()))
                         .filter(visit -> providers.stream().anyMatch(provider -> provider.test(visit)))
@@ -146,6 +147,14 @@ public record BillableVisitFinder(LocalMember self, SqlSession session, Instant 
         return prefer(matches, visit -> !visit.first.isAfter(query.from()) && !visit.last.isBefore(query.to()));
     }
 
+    /** Returns the Encounters of a card that can be in the query's date range. */
+    private Stream<CurrentResourceVersion> candidates(CardId card, BillableVisitQuery query) {
+        ResourceRepository resources = new ResourceRepository(session);
+        return new LookupKeyIndex(session, card)
+                .find(ENCOUNTER, VisitMonthKeys.overlapping(query.from(), query.to())).stream()
+                        .flatMap(visit -> resources.onCard(card, Optional.of(ENCOUNTER), visit.id()).stream());
+    }
+
     private static List<PastVisit> prefer(List<PastVisit> visits, Predicate<PastVisit> better) {
         List<PastVisit> preferred = visits.stream().filter(better).toList();
         return preferred.isEmpty() ? visits : preferred;
@@ -161,7 +170,7 @@ public record BillableVisitFinder(LocalMember self, SqlSession session, Instant 
                         tree,
                         first,
                         day(tree.at("/period/end").asText(), zone)
-                                .orElse(ONGOING.contains(status) ? LocalDate.MAX : first)));
+                                .orElse(VisitMonthKeys.ONGOING.contains(status) ? LocalDate.MAX : first)));
     }
 
     /**

@@ -54,6 +54,9 @@ public final class ConfidentialCareResolver {
     private static final Pattern NUMBER_EXTENSION = Pattern.compile(
             "number|.*/davinci-pas/StructureDefinition/extension-(authorization|administrationReference)Number");
 
+    private static final List<String> NUMBERED_TYPES =
+            List.of("Claim", "ClaimResponse", "ExplanationOfBenefit", "Invoice", "ChargeItem", "Account");
+
     private static final List<String> VISITS = List.of("item.encounter");
     private static final List<String> SERVICES = List.of("procedure.procedureReference", "prescription");
 
@@ -245,15 +248,27 @@ public final class ConfidentialCareResolver {
         if (!hasStoredNumbers) {
             hasStoredNumbers = true;
             for (CardId card : new LinkedCardFinder(session).of(submission.card())) {
-                Stream.of("Claim", "ClaimResponse", "ExplanationOfBenefit", "Invoice", "ChargeItem", "Account")
-                        .flatMap(type -> Stream.concat(
-                                new EntryTable(session).current(card, type).stream(),
-                                new EntryTable(session).proposed(card, type, true).stream()))
+                Stream.concat(
+                                committedConfidential(card),
+                                NUMBERED_TYPES.stream()
+                                        .flatMap(type -> new EntryTable(session).proposed(card, type, true).stream()))
                         .forEach(entry -> ofChange(entry.change())
                                 .forEach(care -> addNumbers(FhirJsonCodec.read(entry.body()), care)));
             }
         }
         return byNumber;
+    }
+
+    /** Starts from the restricted changes, so that the ordinary entries of a card are not read. */
+    private Stream<EntryTable.EntryVersion> committedConfidential(CardId card) {
+        EntryTable entries = new EntryTable(session);
+        return new RestrictedChangeTable(session)
+                .of(card).stream()
+                        .filter(change -> ofChange(change).findAny().isPresent())
+                        .flatMap(change -> entries.keys(change).stream()
+                                .filter(key -> NUMBERED_TYPES.contains(key.type()))
+                                .flatMap(key -> entries.current(card, Optional.of(key.type()), key.id()).stream())
+                                .filter(current -> current.change().equals(change)));
     }
 
     private void addNumbers(JsonNode resource, ConfidentialCare care) {

@@ -15,6 +15,9 @@ import health.countersign.store.entry.EntryTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +80,56 @@ class StoredCardViewTest extends InMemoryConsortiumTestBase {
         assertThatThrownBy(() -> resolve("Flag/f4")).isInstanceOf(RuntimeException.class);
         assertThat(resolve("Flag/f3")).contains(pending);
         assertThat(resolve("Flag/f1")).isPresent().isNotEqualTo(Optional.of(pending));
+    }
+
+    /** On a large card, the first lookups of a review use the stored index, and later ones an index in memory. */
+    @Test
+    void storedIndexFindsTheSameClaimsInTheSameOrderAsAScan() {
+        ChangeId committed = consortium
+                .proposeAndCommit(
+                        "hospital-a",
+                        change(
+                                card,
+                                IntStream.range(0, 40)
+                                        .mapToObj(number -> claim("c" + number, "n" + number % 4))
+                                        .toArray(Content.Entry[]::new)))
+                .proposal()
+                .id();
+        consortium.proposeAndCommit("hospital-a", change(card, claim("c5", "Aa"), claim("c6", "BB")));
+        ChangeId pending = consortium
+                .propose("hospital-a", change(card, claim("a-new", "n1"), claim("c2", "n1"), claim("c9", "n3")))
+                .proposal()
+                .id();
+        consortium.propose("hospital-a", change(card, claim("a-new", "n2"), claim("c13", "n1")));
+        // An earlier release stores no keys.
+        hospital.run(session -> {
+            session.update("UPDATE resources SET edition = 1 WHERE id = 'c17'");
+            session.update("DELETE FROM resource_keys WHERE (ord, place) IN"
+                    + " (SELECT ord, place FROM resources WHERE id = 'c17')");
+        });
+
+        for (Set<ChangeId> needs : List.of(Set.<ChangeId>of(), Set.of(pending), Set.of(committed))) {
+            for (String key : List.of("n1", "n2", "n3", "Aa", "c2", "c17", "p1")) {
+                Set<String> keys = Set.of(key, "c30");
+                assertThat(claims(needs, view -> view.entries("Claim", keys)))
+                        .as(key)
+                        .hasSizeGreaterThan(1)
+                        .isEqualTo(
+                                claims(needs, view -> view.entries("Claim").filter(entry -> entry.hasAnyKey(keys))));
+            }
+        }
+    }
+
+    private List<CardEntry> claims(Set<ChangeId> needs, Function<StoredCardView, Stream<CardEntry>> lookup) {
+        return hospital.write(
+                session -> lookup.apply(StoredCardView.underReview(hospital.self(), session, cache, card, needs))
+                        .toList());
+    }
+
+    private static Content.Entry claim(String id, String identifier) {
+        return entry("Claim", id, """
+                "patient":{"reference":"Patient/p1"},"identifier":[{"value":"%s"}]
+                """.formatted(identifier));
     }
 
     private Optional<ChangeId> resolve(String reference) {

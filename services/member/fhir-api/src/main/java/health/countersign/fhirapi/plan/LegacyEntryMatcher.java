@@ -4,15 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.person.SubjectCardFinder;
 import health.countersign.rules.resource.ResourceIdCollisionDetector;
+import health.countersign.store.entry.CardScanPolicy;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.EntryIdFinder;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,10 +28,13 @@ final class LegacyEntryMatcher {
     private final ResourceRepository resources;
     private final CardId card;
     private final String type;
-    /** The ids of the stored resources, each also without a legacy suffix. */
-    private final Set<String> sentIds = new HashSet<>();
+    private final CardScanPolicy scans;
 
-    private final boolean hasRandomIds;
+    /** The ids of the stored resources, each also without a legacy suffix. Loaded only for many lookups. */
+    private Set<String> sentIds;
+
+    private Boolean hasRandomIds;
+
     /** The stored resources by the hash code of their content. Parsed resources would take too much memory. */
     private final Map<Integer, List<CurrentResourceVersion>> byContent = new HashMap<>();
 
@@ -40,10 +45,26 @@ final class LegacyEntryMatcher {
         this.resources = resources;
         this.card = card;
         this.type = type;
-        // The list is not retained, because a long record's list takes tens of megabytes for each Bundle in progress.
-        List<CurrentResourceVersion> stored = resources.ofCard(card, type);
-        stored.forEach(resource -> sentIds.addAll(SourceResourceIdentity.legacySentIds(resource.id())));
-        this.hasRandomIds = stored.stream().anyMatch(resource -> SourceResourceIdentity.isRandom(resource.id()));
+        this.scans = new CardScanPolicy(resources.session(), card, type);
+    }
+
+    private boolean mayHaveLegacyId(String sent) {
+        EntryIdFinder ids = new EntryIdFinder(resources.session(), card, type);
+        if (sentIds == null && scans.shouldScan()) {
+            sentIds = ids.all().stream()
+                    .flatMap(id -> SourceResourceIdentity.legacySentIds(id).stream())
+                    .collect(Collectors.toSet());
+        }
+        return sentIds == null
+                ? ids.hasIdOrSuffixedId(sent, SourceResourceIdentity.LEGACY_SUFFIX_LENGTH)
+                : sentIds.contains(sent);
+    }
+
+    private boolean mayHaveRandomIds() {
+        if (hasRandomIds == null) {
+            hasRandomIds = new EntryIdFinder(resources.session(), card, type).mayHaveRandomUuid();
+        }
+        return hasRandomIds;
     }
 
     /** Reads all stored resources of the type, which most imports never need. */
@@ -81,7 +102,7 @@ final class LegacyEntryMatcher {
      * </ul>
      */
     Stream<CurrentResourceVersion> candidates(SourceResourceIdentity source, JsonNode entry) {
-        if (!sentIds.contains(source.sent()) && !(hasRandomIds && source.mayHaveRandomLegacyId())) {
+        if (!mayHaveLegacyId(source.sent()) && !(source.mayHaveRandomLegacyId() && mayHaveRandomIds())) {
             return Stream.empty();
         }
         if (byId.isEmpty()) {

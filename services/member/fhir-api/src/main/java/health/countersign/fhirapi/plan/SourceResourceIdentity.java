@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 record SourceResourceIdentity(String id, String address, String sent, boolean isGlobal) {
     private static final String UUID_URN = "urn:uuid:";
-    private static final int LEGACY_SUFFIX_LENGTH = "-0123456789ab".length();
+    static final int LEGACY_SUFFIX_LENGTH = "-0123456789ab".length();
     private static final Pattern VERSION = Pattern.compile("/_history/[^/]*$");
     private static final Pattern RANDOM =
             Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}");

@@ -17,11 +17,13 @@ import health.countersign.fhir.value.LogicalReference;
 import health.countersign.member.access.ConsentEffect;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.rules.LookupKeys;
 import health.countersign.rules.billing.ClaimReplacementFinder;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.LookupKeyIndex;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.ResourceRepository.Content;
 import health.countersign.store.ledger.RestrictedChangeTable;
@@ -32,12 +34,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Renders card entries as FHIR resources for clients. It sets the ids and versions that the entries have on this server
  * and rewrites references so that this server can resolve them. All other bytes stay exactly as they were signed.
  *
- * <p>Use one instance for all resources of a request, because the first Claim of a card reads the card's other claims.
+ * <p>Use one instance for all resources of a request, because it caches its lookups.
  */
 public final class FhirResourceRenderer {
     private static final String META = "meta";
@@ -51,7 +54,7 @@ public final class FhirResourceRenderer {
     private final Instant now;
     private final Predicate<String> redactsAdjustments;
     private final Map<CardId, ReferencedResourceLookup> links = new HashMap<>();
-    private final Map<CardId, Map<String, String>> replaced = new HashMap<>();
+    private final Map<CardId, Boolean> hasRelatedClaims = new HashMap<>();
     private final Map<ChangeId, Boolean> confidentialChanges = new HashMap<>();
 
     /**
@@ -152,7 +155,7 @@ public final class FhirResourceRenderer {
         serverMeta.put("versionId", content.change().hex());
         serverMeta.put("lastUpdated", Instant.ofEpochMilli(content.changed()).toString());
         if (resource.type().equals(CLAIM)) {
-            Optional.ofNullable(replacements(resource.card()).get(resource.id()))
+            replacementOf(resource)
                     .ifPresent(later -> addTag(
                             serverMeta,
                             meta,
@@ -223,15 +226,20 @@ public final class FhirResourceRenderer {
                 .orElse(claim);
     }
 
-    /**
-     * Finds the Claims on a card that a newer Claim has replaced. The result maps the id of each replaced Claim to the
-     * id of its replacement.
-     */
-    private Map<String, String> replacements(CardId card) {
-        return replaced.computeIfAbsent(
-                card,
-                id -> ClaimReplacementFinder.findAll(resources.ofCard(id, CLAIM).stream()
-                        .map(claim -> resources.content(claim).body().array())));
+    /** Returns the id of the Claim on the same card that has replaced a Claim. */
+    private Optional<String> replacementOf(CurrentResourceVersion claim) {
+        LookupKeyIndex index = new LookupKeyIndex(resources.session(), claim.card());
+        if (!hasRelatedClaims.computeIfAbsent(
+                claim.card(), card -> index.mayContain(CLAIM, LookupKeys.HAS_RELATED_CLAIM))) {
+            return Optional.empty();
+        }
+        return FhirJsonCodec.tryRead(resources.content(claim).body().array()).map(current -> {
+            Stream<JsonNode> related = index.find(CLAIM, LookupKeys.ofClaimsRelatedTo(current)).stream()
+                    .flatMap(other -> FhirJsonCodec.tryRead(other.body().array()).stream());
+            return ClaimReplacementFinder.findAmong(
+                            Stream.concat(Stream.of(current), related).toList())
+                    .get(claim.id());
+        });
     }
 
     private static void applyMeta(JsonEditor edits, JsonNode meta, ObjectNode serverMeta) {

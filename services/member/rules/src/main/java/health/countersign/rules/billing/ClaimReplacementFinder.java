@@ -9,7 +9,6 @@ import health.countersign.rules.CardEntry;
 import health.countersign.rules.LookupKeys;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
-import health.countersign.rules.resource.FhirJsonCodec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -50,17 +49,10 @@ public final class ClaimReplacementFinder {
     }
 
     /**
-     * Finds all replacements among the claims of a card.
+     * Finds all replacements among the current versions of a patient's claims. Other resources are ignored.
      *
-     * @param bodies the current version of each claim, in UTF-8
      * @return a map from the id of each replaced claim to the id of its replacement
      */
-    public static Map<String, String> findAll(Stream<byte[]> bodies) {
-        return findAmong(
-                bodies.flatMap(body -> FhirJsonCodec.tryRead(body).stream()).toList());
-    }
-
-    /** Returns the same map as {@link #findAll} for parsed resources. Resources other than claims are ignored. */
     public static Map<String, String> findAmong(Collection<JsonNode> resources) {
         List<JsonNode> claims = resources.stream()
                 .filter(resource -> resource.path("resourceType").asText().equals(CLAIM))

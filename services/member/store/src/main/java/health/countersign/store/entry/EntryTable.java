@@ -38,6 +38,9 @@ public record EntryTable(SqlSession session) {
     private static final String PROPOSED = SELECT + " WHERE e.ord IN (SELECT ord FROM pending_touches WHERE card = ?)"
             + " AND p.state IN (?, 'pending', 'endorsed')";
 
+    private static final String LOCATIONS = "SELECT c.id, p.change_id, c.place FROM current_entries c"
+            + " JOIN proposals p ON p.ord = c.ord WHERE c.card = ? AND c.type = ?";
+
     private static final String IN_ORDER = " ORDER BY p.ord, e.place";
 
     /** One version of an entry. */
@@ -231,14 +234,18 @@ public record EntryTable(SqlSession session) {
     /** The id of an entry, and the position of one of its versions in a change. */
     public record VersionLocation(String id, ChangeId change, int position) {}
 
-    /** Works like {@link #current(CardId, String)}, but does not read the entries' bodies. */
+    /** Works like {@link #current(CardId, String)}, but does not read the entries' bodies, and sorts them by id. */
     public List<VersionLocation> currentLocations(CardId card, String type) {
-        return session.listByKey(
-                "SELECT c.id, p.change_id, c.place FROM current_entries c JOIN proposals p ON p.ord = c.ord"
-                        + " WHERE c.card = ? AND c.type = ?",
-                row -> new VersionLocation(row.getString(1), new ChangeId(row.getString(2)), row.getInt(3)),
-                card.value(),
-                type);
+        return session.listByKey(LOCATIONS + " ORDER BY c.id", EntryTable::location, card.value(), type);
+    }
+
+    /** Returns the committed versions of the entries with the given distinct ids, without their bodies. */
+    public List<VersionLocation> currentLocations(CardId card, String type, List<String> ids) {
+        return session.listIn(LOCATIONS + " AND c.id IN (%s)", EntryTable::location, ids, card.value(), type);
+    }
+
+    private static VersionLocation location(ResultSet row) throws SQLException {
+        return new VersionLocation(row.getString(1), new ChangeId(row.getString(2)), row.getInt(3));
     }
 
     /** Returns the committed entry with the given id and, if specified, type. */

@@ -37,7 +37,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
     private static final int ID_LENGTH = 32;
     private static final int BATCH_SIZE = 500;
     private static final String INSERT = "INSERT INTO resources (ord, place, type, name, card, id, height, search,"
-            + " everywhere, series, on_card, edition, tracked) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, 1, 1)";
+            + " everywhere, series, on_card, edition, tracked) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 1, 2, 1)";
     private static final String INSERT_KEY = "INSERT INTO resource_keys (key, ord, place) VALUES (?, ?, ?)";
     private static final String UNLESS_PRESENT = " ON CONFLICT DO NOTHING";
 
@@ -318,7 +318,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
         }
         session.updateEach(INSERT_KEY + UNLESS_PRESENT, keys);
         session.updateEach(
-                "UPDATE resources SET everywhere = ?, search = ?, on_card = 1, edition = 1 WHERE ord = ? AND place = ?",
+                "UPDATE resources SET everywhere = ?, search = ?, on_card = 1, edition = 2 WHERE ord = ? AND place = ?",
                 rows);
         return batch.size() == BATCH_SIZE
                 || new PatientSimilarityIndex(session).catchUp()

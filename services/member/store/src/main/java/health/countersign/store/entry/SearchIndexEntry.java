@@ -14,7 +14,7 @@ import java.util.List;
  * thread can compute it.
  *
  * @param search the text of the resource's {@link IndexedSearchValues}
- * @param keys the keys under which searches find the resource
+ * @param keys the keys under which searches and review rules find the resource
  * @param series the {@link ObservationSeriesKey} of an Observation, and an empty string for any other resource
  */
 public record SearchIndexEntry(String globalId, String search, List<String> keys, String series) {
@@ -24,6 +24,7 @@ public record SearchIndexEntry(String globalId, String search, List<String> keys
         GlobalIndexKeyBuilder.of(type, values).forEach(keys::add);
         CardIndexKeyBuilder.of(card.value(), type, values).forEach(keys::add);
         GlobalIndexKeyBuilder.crossCard(values).forEach(keys::add);
+        LookupKeyIndex.storedKeys(card, type, resource).forEach(keys::add);
         return new SearchIndexEntry(
                 FhirIdAndSearchIndex.globalId(card, type, id),
                 values.text(),

@@ -53,6 +53,7 @@ class ErasableTablesTest {
             "said_of_batches",
             "signed_transactions",
             "stale_receivable_cards",
+            "stale_receivable_changes",
             "transaction_times",
             "transactions");
 
