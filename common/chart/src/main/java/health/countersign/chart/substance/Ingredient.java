@@ -16,12 +16,14 @@ public record Ingredient(String key, String name, Kind kind, List<DrugClass> cla
         MINERAL,
         FLUID,
         VACCINE,
+        /** An inactive ingredient that a brand or a device implies, such as the milk protein in a powder inhaler. */
+        EXCIPIENT,
         /** A food or another allergen that is not a drug. */
         OTHER
     }
 
     /** Returns whether the substance can be the purpose of a medication, and not only its vehicle or an excipient. */
     public boolean isActive() {
-        return kind != Kind.FLUID && kind != Kind.OTHER;
+        return kind != Kind.FLUID && kind != Kind.EXCIPIENT && kind != Kind.OTHER;
     }
 }

@@ -21,10 +21,6 @@ import java.util.regex.Pattern;
 record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNames) {
     private static final int MAX_WORDS_PER_NAME = 6;
 
-    /** "Acetaminophen #3" contains codeine. */
-    private static final Pattern FORMULA_NUMBER =
-            Pattern.compile("(acetaminophen|apap|tylenol) ?(#|no\\.?) ?[234]\\b|tylenol [34](?=$| tab| po)");
-
     /** The FDA appends four letters to the name of a biological product, as in "infliximab-dyyb". */
     private static final Pattern BIOLOGIC_SUFFIX = Pattern.compile("(?<=mab|stim|cept|alfa)-[a-z]{4}\\b");
 
@@ -34,7 +30,14 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
     private static final Pattern NUMBERED_WORD = Pattern.compile("[qx]\\d+(h|hr|d|min)?|a?nda\\d+");
 
     private static final Set<String> INDICATION_MARKS = Set.of("for", "prn", "needed", "bei", "gegen");
-    private static final String ANTIBIOTIC = "antibiotic";
+
+    /** Beside a substance, these words add nothing. Alone, they stand for an unknown one. */
+    private static final Pattern VAGUE_NAME = Pattern.compile("\\b(antibiotic|antibacterial|chemo|dye|media|protein"
+            + "|acid|ester|salt|epidural|pca|otc|scrub|swab|wash|pad|strip|jelly|(pain|headache|cough|nausea|fever)"
+            + " (medication|medicine|drug|pill|tablet|syrup|drop|patch|injection|cream|product))s?\\b");
+
+    /** After a substance, the singular is its salt, and not the class of nitroglycerin. */
+    private static final String NITRATE = "nitrate";
 
     /** The known and the unknown words of a text. */
     private record Scan(List<Ingredient> ingredients, List<String> unknown) {}
@@ -47,7 +50,7 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
     record Result(Substance substance, boolean hasUnknownPart) {}
 
     Result resolve(String name) {
-        String spelledOut = FORMULA_NUMBER.matcher(name).replaceAll("acetaminophen / codeine");
+        String spelledOut = ProductVariants.spellOut(name);
         DrugName parsed = DrugName.parse(BIOLOGIC_SUFFIX.matcher(spelledOut).replaceAll(""));
         Substance main = resolveParts(parsed.parts());
         List<Substance> aliases =
@@ -60,24 +63,29 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
                                 && alias.activeKeys().size() > (main.names().isEmpty() ? 0 : 1));
         boolean mayHideDrug = main.isOnlyFluid()
                 && aliases.stream().anyMatch(alias -> !alias.names().isEmpty());
+        boolean isRecognized = (main.isRecognized() || isExplainedByAlias)
+                && !mayHideDrug
+                && !ProductVariants.mayHaveMoreIngredients(spelledOut);
         return new Result(
-                Substance.union(
-                        concat(List.of(main), aliases), (main.isRecognized() || isExplainedByAlias) && !mayHideDrug),
+                Substance.union(concat(List.of(main), aliases), isRecognized),
                 !main.ingredients().isEmpty() && !main.names().isEmpty());
     }
 
     private Substance resolveParts(List<DrugName.Part> parts) {
-        return Substance.allOf(parts.stream()
+        Substance all = Substance.allOf(parts.stream()
                 .map(this::resolvePart)
                 .filter(part -> !part.ingredients().isEmpty() || !part.names().isEmpty())
                 .toList());
+        // The name of an inhaler does not name its drug.
+        boolean isOnlyDevice = all.ingredients().stream().allMatch(each -> each.kind() == Ingredient.Kind.EXCIPIENT);
+        return Substance.union(List.of(all), all.isRecognized() && !isOnlyDevice);
     }
 
     private Substance resolvePart(DrugName.Part part) {
         Scan scan = scan(part.words(), rxNormNames);
         // Many of RxNorm's brands are ordinary words, which a dose form or an instruction can contain.
         Scan form = scan(part.formWords(), Map.of());
-        List<Ingredient> found = concat(scan.ingredients(), form.ingredients());
+        List<Ingredient> found = withoutDiseases(part, concat(scan.ingredients(), form.ingredients()));
         boolean isFluid = !found.isEmpty() && found.stream().allMatch(each -> each.kind() == Ingredient.Kind.FLUID);
         // A drug can follow the strength, as in "saline 100 mL Zosyn" and "lidocaine 1% Rocephin".
         List<String> unexplained = isFluid
@@ -86,9 +94,9 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
         if (isFluid || (found.isEmpty() && scan.unknown().isEmpty())) {
             scan.unknown().addAll(unexplained);
         }
-        if (found.isEmpty() && part.words().stream().map(Spelling::fold).anyMatch(ANTIBIOTIC::equals)) {
-            // Beside a class, the word adds nothing. Alone, it stands for an unknown drug.
-            scan.unknown().add(ANTIBIOTIC);
+        if (found.isEmpty()) {
+            VAGUE_NAME.matcher(join(" ", part.words())).results().forEach(vague -> scan.unknown()
+                    .add(Spelling.keyOf(vague.group())));
         }
         List<Ingredient> withoutSalts = found.stream()
                 .filter(each -> each.kind() != Ingredient.Kind.MINERAL)
@@ -100,6 +108,15 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
                 ingredients,
                 distinct(when(!isNamed, join(" ", scan.unknown()))),
                 scan.unknown().isEmpty() && unexplained.isEmpty());
+    }
+
+    /** In "Tamiflu for flu", the name of a vaccine means the disease. */
+    private static List<Ingredient> withoutDiseases(DrugName.Part part, List<Ingredient> found) {
+        boolean isTreatment = found.stream().anyMatch(each -> each.kind() == Ingredient.Kind.DRUG)
+                && concat(part.words(), part.formWords()).stream().anyMatch(INDICATION_MARKS::contains);
+        return found.stream()
+                .filter(each -> !isTreatment || each.kind() != Ingredient.Kind.VACCINE)
+                .toList();
     }
 
     /** Returns the words of an instruction without its indication, which can be any text, as in "for chest pain". */
@@ -114,7 +131,9 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
         Scan scan = new Scan(new ArrayList<>(), new ArrayList<>());
         int position = 0;
         while (position < keys.size()) {
-            int length = addLongestName(keys.subList(position, keys.size()), moreNames, scan);
+            boolean isSalt =
+                    words.get(position).equals(NITRATE) && !scan.ingredients().isEmpty();
+            int length = isSalt ? 1 : addLongestName(keys.subList(position, keys.size()), moreNames, scan);
             if (length == 0) {
                 addWord(keys.get(position), words.get(position), scan);
             }

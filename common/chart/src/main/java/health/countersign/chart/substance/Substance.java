@@ -32,6 +32,14 @@ public record Substance(List<String> codes, List<Ingredient> ingredients, List<S
         return !ingredients.isEmpty() && ingredients.stream().allMatch(each -> each.kind() == Ingredient.Kind.FLUID);
     }
 
+    /** Returns whether a vaccine is known to be in the substance, and no other active ingredient is. */
+    public boolean hasOnlyVaccines() {
+        return has(Ingredient.Kind.VACCINE)
+                && ingredients.stream()
+                        .filter(Ingredient::isActive)
+                        .allMatch(each -> each.kind() == Ingredient.Kind.VACCINE);
+    }
+
     /** Returns the keys of the active ingredients. An ATC code repeats a named ingredient, so it is left out. */
     public Set<String> activeKeys() {
         return ingredients.stream()

@@ -45,7 +45,7 @@ final class SubstanceTable {
         Map<String, List<DrugClass>> classesByMember = new HashMap<>();
         classIds.forEach(id -> addClass(id, classesByMember));
         classIds.forEach(id -> addAll(id + ".members", Ingredient.Kind.DRUG, classesByMember));
-        addAll("drugs", Ingredient.Kind.DRUG, classesByMember);
+        addAll("drugs.relativesUnknown", Ingredient.Kind.DRUG, classesByMember);
         addAll("drugs.unrelated", Ingredient.Kind.DRUG, classesByMember);
         addAll("minerals", Ingredient.Kind.MINERAL, classesByMember);
         addAll("fluids", Ingredient.Kind.FLUID, classesByMember);
@@ -61,13 +61,14 @@ final class SubstanceTable {
                 .forEach(word -> fillers.add(Spelling.keyOf(word)));
     }
 
-    /** Reads the table, and adds each brand with the ingredients of its generic name. */
+    /** Reads the table, and adds each brand with the ingredients of its generic name and with its excipients. */
     static SubstanceTable load() {
         SubstanceTable table = new SubstanceTable();
         NameResolver resolver = new NameResolver(table, Map.of());
         for (BrandNames.Brand brand : BrandNames.all()) {
             table.put(brand.name(), resolver.resolve(brand.generic()).substance().ingredients());
         }
+        table.list("excipients").forEach(table::addExcipient);
         return table;
     }
 
@@ -135,6 +136,15 @@ final class SubstanceTable {
 
     private static boolean hasSuffix(String key, String suffix) {
         return key.endsWith(suffix) && key.length() >= suffix.length() + MIN_LETTERS_BESIDES_STEM;
+    }
+
+    private void addExcipient(String entry) {
+        List<String> sides = DataFiles.split(entry, ">");
+        List<Ingredient> excipients = findAll(sides.get(1)).stream()
+                .map(each -> new Ingredient(each.key(), each.name(), Ingredient.Kind.EXCIPIENT, each.classes()))
+                .toList();
+        DataFiles.split(sides.get(0), "+")
+                .forEach(name -> put(name, Texts.concat(find(Spelling.keyOf(name)), excipients)));
     }
 
     private void addPartners(String entry) {

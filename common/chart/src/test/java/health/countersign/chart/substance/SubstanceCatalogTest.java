@@ -7,6 +7,8 @@ import health.countersign.chart.reading.CodedName;
 import health.countersign.chart.reading.DataFiles;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SubstanceCatalogTest {
     @Test
@@ -22,7 +24,7 @@ class SubstanceCatalogTest {
     }
 
     @Test
-    void givesEachBrandAllSubstancesOfItsGenericName() {
+    void loadsEachBrandWithAllSubstancesOfItsLine() {
         List<BrandNames.Brand> brands = BrandNames.all().stream()
                 .filter(brand -> !brand.generic().equals("extended release"))
                 .toList();
@@ -34,6 +36,24 @@ class SubstanceCatalogTest {
                                 .ingredients()
                                 .containsAll(drugsOf(resolve(brand.generic()))))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Zosyn, piperacillin + tazobactam",
+        "Excedrin Migraine, acetaminophen + aspirin + caffeine",
+        "Fiorinal #3, butalbital + aspirin + caffeine + codeine",
+        "Entresto, sacubitril + valsartan",
+        "Sudafed PE, phenylephrine",
+        "NovoLog Mix, insulin aspart + protamine",
+        "Trelegy Ellipta, fluticasone + umeclidinium + vilanterol",
+        "Abraxane, paclitaxel"
+    })
+    void findsExactlyTheActiveIngredientsOfBrand(String brand, String ingredients) {
+        assertThat(resolve(brand).ingredients())
+                .filteredOn(Ingredient::isActive)
+                .map(Ingredient::name)
+                .hasSameElementsAs(DataFiles.split(ingredients, "+"));
     }
 
     /** Spelling.fold could make a brand equal to another brand, and one would replace the other. */

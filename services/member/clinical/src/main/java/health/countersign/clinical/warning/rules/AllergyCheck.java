@@ -65,8 +65,8 @@ final class AllergyCheck<T> {
     private record Match<T>(Allergy<T> allergy, Relation relation, String shared, String note) {
         Level level() {
             return switch (relation) {
-                case RELATED_CLASS -> allergy.isCritical() ? Level.WARNING : Level.INFO;
-                case SAME_CLASS, RELATED_SUBSTANCE -> allergy.isCritical() ? Level.CRITICAL : Level.WARNING;
+                case RELATED_CLASS -> allergy.isSevere() ? Level.WARNING : Level.INFO;
+                case SAME_CLASS, RELATED_SUBSTANCE -> allergy.isSevere() ? Level.CRITICAL : Level.WARNING;
                 default -> Level.CRITICAL;
             };
         }
@@ -121,12 +121,7 @@ final class AllergyCheck<T> {
     Optional<ClinicalWarning<T>> checkRecognition(Medication<T> medication) {
         Item<T> item = medication.item();
         if (medication.isVaccine()) {
-            return noticeIfAny(
-                    vaccineAllergies,
-                    "vaccine-components",
-                    "Allergy check not possible: the components of " + item.shortTitle() + " are not known",
-                    "The components of vaccines are not checked. Compare the label of " + item.title()
-                            + " with these allergies:");
+            return checkVaccine(item);
         }
         Set<Item<T>> matched = matchedByName(medication);
         List<Item<T>> candidates =
@@ -139,15 +134,22 @@ final class AllergyCheck<T> {
                         "Allergy check not possible: " + item.shortTitle() + " is not recognized",
                         "The ingredients of " + item.title() + " are not all recognized, so the checks for allergies"
                                 + " and duplicates are incomplete. Compare the ingredients with these allergies:")
-                .or(() -> checkClassification(medication));
+                .or(() -> medication.substance().hasOnlyVaccines()
+                        ? checkVaccine(item)
+                        : checkClassification(medication));
     }
 
-    /** Returns a notice if an imaging order may use a contrast medium to which the patient is allergic. */
-    Optional<ClinicalWarning<T>> checkUnstatedContrast(Medication<T> order) {
+    /**
+     * Returns a notice if an imaging order may use a contrast medium to which the patient is allergic.
+     *
+     * @param given the substances that the order states. An allergy that matches one has a warning instead.
+     */
+    Optional<ClinicalWarning<T>> checkUnstatedContrast(Medication<T> order, Medication<T> given) {
+        Set<Item<T>> seen = matchedBy(given);
         return noticeIfAny(
                 findMatches(order.substance())
                         .map(match -> match.allergy().item())
-                        .distinct()
+                        .filter(seen::add)
                         .toList(),
                 "contrast-not-stated",
                 "Allergy check not possible: " + order.item().shortTitle() + " may use contrast",
@@ -155,23 +157,39 @@ final class AllergyCheck<T> {
                         + " these allergies:");
     }
 
-    /** RxNorm knows the names of many drugs, but not their classes. */
+    private Optional<ClinicalWarning<T>> checkVaccine(Item<T> item) {
+        return noticeIfAny(
+                vaccineAllergies,
+                "vaccine-components",
+                "Allergy check not possible: the components of " + item.shortTitle() + " are not known",
+                "The components of vaccines are not checked. Compare the label of " + item.title()
+                        + " with these allergies:");
+    }
+
+    /**
+     * A drug that only RxNorm knows can be in any class. A listed drug without known relatives is in none of the listed
+     * classes, so its notice needs a severe reaction.
+     */
     private Optional<ClinicalWarning<T>> checkClassification(Medication<T> medication) {
+        List<Ingredient> unknown = medication.substance().ingredients().stream()
+                .filter(each -> !catalog.isClassified(each) || !catalog.knowsRelativesOf(each))
+                .toList();
+        if (unknown.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isListed = unknown.stream().allMatch(catalog::isClassified);
         Set<Item<T>> matched = matchedBy(medication);
-        List<Item<T>> others =
-                drugAllergies.stream().filter(each -> !matched.contains(each)).toList();
-        return medication.substance().ingredients().stream()
-                .filter(each -> !others.isEmpty() && !catalog.isClassified(each))
-                .findFirst()
-                .map(unknown -> builder.build(
-                        Finding.notChecked(
-                                Level.INFO,
-                                RELATIVES_NOT_KNOWN,
-                                "Allergy check incomplete: the class of "
-                                        + medication.item().shortTitle() + " is not known",
-                                "The drugs that are related to " + unknown.name()
-                                        + " are not known. Compare it with these allergies:"),
-                        others));
+        List<Item<T>> others = select(
+                list,
+                allergy ->
+                        allergy.mayBeToDrug() && !matched.contains(allergy.item()) && (!isListed || allergy.isSevere()));
+        Finding finding = Finding.notChecked(
+                Level.INFO,
+                RELATIVES_NOT_KNOWN,
+                "Allergy check incomplete: the class of " + medication.item().shortTitle() + " is not known",
+                "The drugs that are related to " + unknown.getFirst().name()
+                        + " are not known. Compare it with these allergies:");
+        return others.isEmpty() ? Optional.empty() : Optional.of(builder.build(finding, others));
     }
 
     private Set<Item<T>> matchedBy(Medication<T> medication) {
@@ -338,8 +356,11 @@ final class AllergyCheck<T> {
     private static List<String> keysOf(Substance allergen) {
         List<String> keys = new ArrayList<>(allergen.codes());
         for (Ingredient ingredient : allergen.ingredients()) {
-            keys.add(ingredient.key());
-            keys.add(parentKey(ingredient));
+            // An allergy to a product is not a recorded allergy to its excipient.
+            if (ingredient.kind() != Ingredient.Kind.EXCIPIENT) {
+                keys.add(ingredient.key());
+                keys.add(parentKey(ingredient));
+            }
             ingredient.classes().forEach(each -> keys.add(memberKey(each)));
         }
         nameKeys(allergen).forEach(keys::add);

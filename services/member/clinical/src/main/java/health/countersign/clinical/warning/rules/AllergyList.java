@@ -53,7 +53,9 @@ record AllergyList<T>(List<Allergy<T>> allergies, boolean isRecorded) {
 
     /** Reactions after which even a distant relative of the allergen is reported. */
     private static final Pattern SEVERE_REACTION = Pattern.compile("(?i)angio-?(o?e|ö)dem|stevens|\\bsjs\\b"
-            + "|epidermal necro|\\bdress\\b|dystoni|neuroleptic malignant|malignant hypertherm");
+            + "|epidermal necro|\\bdress\\b|dystoni|neuroleptic malignant|malignant hypertherm|(?-i:\\bTEN\\b)"
+            + "|\\b(tongue|lips?|throat|laryn\\w+) (swell|o?edema)"
+            + "|(swelling|swollen|edema)[a-z ,/]{1,30}\\b(tongue|lips?|throat|larynx)\\b");
 
     /**
      * One allergy.

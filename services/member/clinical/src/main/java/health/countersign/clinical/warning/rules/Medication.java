@@ -70,9 +70,10 @@ record Medication<T>(
         return item.type().equals("MedicationRequest") && !isReported;
     }
 
+    /** Returns whether the entry is certainly a vaccine. A word such as "flu" in an unknown name is not enough. */
     boolean isVaccine() {
         return item.type().equals("Immunization")
-                || substance.has(Ingredient.Kind.VACCINE)
+                || (substance.isRecognized() && substance.hasOnlyVaccines())
                 || substance.codes().stream().anyMatch(code -> code.startsWith("cvx|"))
                 || VACCINE.matcher(item.title()).find();
     }

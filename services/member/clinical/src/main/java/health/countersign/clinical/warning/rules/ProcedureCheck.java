@@ -8,9 +8,7 @@ import health.countersign.chart.reading.CodedName;
 import health.countersign.chart.substance.Ingredient;
 import health.countersign.chart.substance.SubstanceCatalog;
 import health.countersign.chart.warning.ClinicalWarning;
-import health.countersign.chart.warning.WarningKind;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,7 +20,8 @@ final class ProcedureCheck<T> {
             + "|xr|fluoro\\w*|us|ultraso\\w+|injection|infusion|block|sedation|challenge|stimulation)\\b");
 
     /** The catalog knows these words, but the name of a procedure does not mean a drug by them. */
-    private static final Pattern NO_DRUG = Pattern.compile("\\b(contrast|kontrastmittel|dye|thyroid|sulfur)\\b");
+    private static final Pattern NON_DRUG_WORDS =
+            Pattern.compile("\\b(contrast|kontrastmittel|dye|thyroid|sulfur)\\b");
 
     private final Supplier<AllergyCheck<T>> loader;
     private final SubstanceCatalog catalog;
@@ -37,7 +36,7 @@ final class ProcedureCheck<T> {
     /** Returns whether a ServiceRequest is a procedure in which the patient can be given a substance. */
     static boolean appliesTo(JsonNode order) {
         String names = namesOf(order);
-        return ContrastUse.of(names).isPresent() || PROCEDURE.matcher(names).find();
+        return !ContrastUse.of(names).isEmpty() || PROCEDURE.matcher(names).find();
     }
 
     /** Returns the warnings of any ServiceRequest. */
@@ -46,19 +45,26 @@ final class ProcedureCheck<T> {
             return List.of();
         }
         String names = namesOf(order.resource());
-        Optional<ContrastUse> contrast = ContrastUse.of(names);
-        List<Ingredient> medium = contrast.map(use -> drugsIn(use.medium())).orElse(List.of());
-        boolean isStated = contrast.filter(ContrastUse::isStated).isPresent();
-        List<Ingredient> given = concat(drugsIn(NO_DRUG.matcher(names).replaceAll("")), isStated ? medium : List.of());
-        List<ClinicalWarning<T>> warnings = given.isEmpty() ? List.of() : check(Medication.ofProcedure(order, given));
-        boolean hasMatch = warnings.stream().anyMatch(warning -> warning.kind() == WarningKind.ALLERGY);
-        if (isStated || hasMatch || medium.isEmpty()) {
+        List<ContrastUse> contrast = ContrastUse.of(names);
+        List<Ingredient> stated =
+                concat(drugsIn(NON_DRUG_WORDS.matcher(names).replaceAll("")), mediaOf(contrast, true));
+        List<Ingredient> possible = mediaOf(contrast, false);
+        Medication<T> given = Medication.ofProcedure(order, stated);
+        List<ClinicalWarning<T>> warnings = stated.isEmpty() ? List.of() : check(given);
+        if (possible.isEmpty()) {
             return warnings;
         }
         return concat(
                 warnings,
-                allergies().checkUnstatedContrast(Medication.ofProcedure(order, medium)).stream()
+                allergies().checkUnstatedContrast(Medication.ofProcedure(order, possible), given).stream()
                         .toList());
+    }
+
+    private List<Ingredient> mediaOf(List<ContrastUse> uses, boolean isStated) {
+        return uses.stream()
+                .filter(use -> use.isStated() == isStated)
+                .flatMap(use -> drugsIn(use.medium()).stream())
+                .toList();
     }
 
     private List<ClinicalWarning<T>> check(Medication<T> given) {

@@ -50,10 +50,18 @@ class WarningEvaluatorTest {
         "order Amoxicillin, allergy Ampicillin; symptom Anaphylaxis, CRITICAL",
         "order Amoxicillin, problem Anaphylaxis due to ampicillin, CRITICAL",
         "order Amoxicillin, allergy Ampicillin; symptom Rash without anaphylaxis, WARNING",
+        "order Entresto, allergy Lisinopril; symptom Angioedema, WARNING",
+        "order Entresto, allergy Lisinopril; symptom Tongue swelling, WARNING",
+        "order Entresto, allergy Lisinopril; symptom Swelling of the lips, WARNING",
+        "order Entresto, allergy Lisinopril; symptom Ankle swelling, INFO",
+        "order Lamotrigine, allergy Carbamazepine; symptom Stevens-Johnson syndrome, WARNING",
+        "order Phenytoin, allergy Carbamazepine; symptom Stevens-Johnson syndrome, CRITICAL",
+        "order Phenytoin, allergy Carbamazepine; symptom TEN, CRITICAL",
+        "order Phenytoin, allergy Carbamazepine; symptom Rash for ten days, WARNING",
         "order Metformin, allergy Sugammadex; symptom Anaphylaxis, WARNING",
         "order Metformin, allergy Sugammadex; symptom Rash, INFO"
     })
-    void raisesLevelAfterAnaphylaxis(String draft, String record, Level expected) {
+    void raisesLevelAfterSevereReaction(String draft, String record, Level expected) {
         assertThat(new WarningFixture(record).check(draft))
                 .extracting(ClinicalWarning::level)
                 .containsExactly(expected);
