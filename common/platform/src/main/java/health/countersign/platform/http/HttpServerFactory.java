@@ -75,6 +75,7 @@ public final class HttpServerFactory {
     /** The key under which the routing context stores the size limit for the request's body. */
     private static final String BODY_LIMIT = HttpSettings.class.getName();
 
+    private static final Set<String> OVERLOAD_CODES = Set.of("too-many-changes", "card-busy");
     private static final int MAX_FORM_FIELDS = 256;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpServerFactory.class);
@@ -282,7 +283,7 @@ public final class HttpServerFactory {
         Supplier<Future<List<String>>> outages = context.get(OUTAGES);
         // Skip the dependency health checks if the service is overloaded. Running them for each rejected request would
         // add to the load.
-        boolean overloaded = problem.code().equals("too-many-changes") || isFinished(context.response());
+        boolean overloaded = OVERLOAD_CODES.contains(problem.code()) || isFinished(context.response());
         if (outages != null && !overloaded && (problem.status() == 503 || problem.status() == 504)) {
             outages.get().onSuccess(parts -> respond(context, problem.withCauses(parts)));
         } else {

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event.ProposalSubmitted;
@@ -31,6 +30,8 @@ import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.report.CardDocument;
+import health.countersign.member.report.CardDocumentParser;
 import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.member.report.CardProofBuilder;
 import health.countersign.member.report.EntryFieldSource;
@@ -458,17 +459,17 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
     }
 
     /** One of the JSON documents about a card. */
-    private interface CardDocument {
-        Optional<ObjectNode> render(CardJsonRenderer renderer, ResourceAccessPolicy access, CardId card);
+    private interface DocumentOpener {
+        Optional<CardDocument> open(CardJsonRenderer renderer, ResourceAccessPolicy access, CardId card);
     }
 
-    private JsonNode rest(Caller caller, CardDocument document) {
+    private JsonNode rest(Caller caller, DocumentOpener document) {
         LocalMember self = member(caller).self();
         CardJsonRenderer renderer = new CardJsonRenderer(
                 self, new ProposalStatusRenderer(self, new FindingCatalog(Map.of())), EntryFieldSource.NONE);
-        return FhirJsonCodec.read(FhirJsonCodec.bytes(member(caller)
-                .read(session -> document.render(renderer, policy(session, caller), card))
-                .orElseThrow()));
+        return member(caller)
+                .read(session -> CardDocumentParser.read(
+                        (access, id) -> document.open(renderer, access, id), policy(session, caller), card));
     }
 
     private List<String> flags(Caller caller) {

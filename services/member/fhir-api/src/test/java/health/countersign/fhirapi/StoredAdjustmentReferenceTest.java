@@ -7,6 +7,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.report.CardDocumentParser;
 import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.member.report.EntryFieldSource;
 import health.countersign.member.report.FindingCatalog;
@@ -58,8 +59,8 @@ class StoredAdjustmentReferenceTest extends InMemoryConsortiumTestBase {
         return hospital.read(session -> {
             ResourceAccessPolicy access =
                     ResourceAccessPolicy.of(new ResourceRepository(session), caller, SmartScopeOperation.READ);
-            return renderer.history(access, card).orElseThrow().toString()
-                    + renderer.card(access, card).orElseThrow();
+            return CardDocumentParser.read(renderer::history, access, card).toString()
+                    + CardDocumentParser.read(renderer::card, access, card);
         });
     }
 }

@@ -79,7 +79,7 @@ public record MemberApiRouter(
                 .mount(router);
         new WithdrawalApi(self, store, pipeline.submitter(), waiters, clock, auditor).mount(router);
         CardJsonRenderer cards = new CardJsonRenderer(self, reports, entryFields);
-        CardResponseWriter responses = new CardResponseWriter(store, context.files());
+        CardResponseWriter responses = new CardResponseWriter(context.files());
         new ReadApi(self, store, waiters, clock, reports, cards, responses, auditor).mount(router);
         new ProgressApi(self, store, waiters, clock, reports).mount(router);
         new ChangeStatusLookupApi(self, store, new SubmittedChangeFinder(self, reports), auditor).mount(router);

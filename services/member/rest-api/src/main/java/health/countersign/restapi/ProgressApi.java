@@ -14,6 +14,7 @@ import health.countersign.member.report.ProposalStatusRenderer.Report;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problems;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -44,10 +45,11 @@ record ProgressApi(
                 .orElseThrow(() -> Problems.malformed(
                         "The parameter 'since' is required. Use the Card-Revision header of the card's response."));
         long until = clock.millis() + RequestParameterParser.waitMillis(context);
+        Cancellation cancellation = Cancellation.of(context);
         waiters.awaitUntil(
                         card,
                         () -> context.response().closed() ? 0 : until - clock.millis(),
-                        () -> store.read(session -> {
+                        () -> store.read(cancellation, session -> {
                             reader.require(session, card);
                             return !new CardRevisionCalculator(self, reader.entries(session))
                                     .of(card)

@@ -22,6 +22,7 @@ import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import io.vertx.core.buffer.Buffer;
@@ -100,7 +101,7 @@ record ProofApi(LocalMember self, StoreExecutor store, LedgerPageFetcher ledger,
             String what,
             Function<CardProofBuilder, Page> loadPage) {
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
-        store.read(session -> {
+        store.read(Cancellation.of(context), session -> {
                     reader.require(session, card);
                     return loadPage.apply(new CardProofBuilder(self, session, reader.entries(session)));
                 })

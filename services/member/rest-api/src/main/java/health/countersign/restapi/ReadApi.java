@@ -14,6 +14,7 @@ import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.citation.UnbilledDisclosureFinder;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.report.CardDocument;
 import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.member.report.CardRevisionCalculator;
 import health.countersign.member.report.ChangeReportFilter;
@@ -27,6 +28,8 @@ import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
+import health.countersign.restapi.CardResponseWriter.Attachments;
+import health.countersign.restapi.CardResponseWriter.Part;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.ledger.MissingContentTable;
 import io.vertx.core.Future;
@@ -60,9 +63,9 @@ record ReadApi(
         router.get("/v1/cards").handler(this::page);
         router.get("/v1/cards/:card").handler(this::currentEntries);
         router.get("/v1/cards/:card/history")
-                .handler(context -> card(context, "history", cards::history, responses.asRequested(context)));
+                .handler(context -> card(context, "history", cards::history, Attachments.requestedBy(context)));
         router.get("/v1/cards/:card/proposals")
-                .handler(context -> card(context, "proposals", cards::proposals, responses.asSigned(context)));
+                .handler(context -> card(context, "proposals", cards::proposals, Attachments.SIGNED));
         router.get("/v1/cards/:card/reads").handler(this::reads);
         router.get("/v1/reads/unclaimed").handler(this::unclaimed);
         router.get("/v1/proposals/:change").handler(this::proposal);
@@ -155,7 +158,11 @@ record ReadApi(
      */
     private void currentEntries(RoutingContext context) {
         AtomicReference<String> revision = new AtomicReference<>();
-        Function<ObjectNode, Future<Void>> send = responses.asRequested(context);
+        context.addHeadersEndHandler(ended -> {
+            if (context.response().getStatusCode() == 200) {
+                context.response().putHeader("card-revision", revision.get());
+            }
+        });
         card(
                 context,
                 "card",
@@ -163,31 +170,37 @@ record ReadApi(
                     revision.set(new CardRevisionCalculator(self, access).of(card));
                     return cards.card(access, card);
                 },
-                body -> {
-                    context.response().putHeader("card-revision", revision.get());
-                    return send.apply(body);
-                });
+                Attachments.requestedBy(context));
     }
+
+    private record OpenedDocument(CardDocument document, Part first) {}
 
     private void card(
             RoutingContext context,
             String what,
-            BiFunction<ResourceAccessPolicy, CardId, Optional<ObjectNode>> report,
-            Function<ObjectNode, Future<Void>> send) {
+            BiFunction<ResourceAccessPolicy, CardId, Optional<CardDocument>> report,
+            Attachments attachments) {
         CardReadPolicy reader = CardReadPolicy.ofFilteredRoute(context, self.id());
         CardId card = RequestParameterParser.card(context);
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
-        store.read(Cancellation.of(context), session -> {
+        Cancellation cancellation = Cancellation.of(context);
+        Function<CardDocument, Future<Part>> next = document -> store.readWithoutRefusal(cancellation, session -> {
+            // Emergency access can end, and a restriction can begin, while a client receives a large card.
+            CardReadPolicy later = new CardReadPolicy(reader.caller().at(clock.instant()));
+            later.require(session, card);
+            return attachments.part(document.next(later.entries(session)));
+        });
+        store.read(cancellation, session -> {
                     reader.require(session, card);
-                    return report.apply(reader.entries(session), card).map(body -> {
-                        flagBehind(context, (ArrayNode) body.path("flags"));
-                        return body;
-                    });
+                    ResourceAccessPolicy access = reader.entries(session);
+                    CardDocument document = report.apply(access, card).orElseThrow(Problems::notFound);
+                    flagBehind(context, document.flags());
+                    return new OpenedDocument(document, attachments.part(document.first(access)));
                 })
-                .compose(body -> body.isEmpty()
-                        ? Future.failedFuture(Problems.notFound())
-                        : auditor.record(reader.caller(), card, what, purpose).map(body.get()))
-                .compose(send)
+                .compose(opened ->
+                        auditor.record(reader.caller(), card, what, purpose).map(opened))
+                .compose(opened ->
+                        responses.send(context, opened.document(), opened.first(), () -> next.apply(opened.document())))
                 .onFailure(context::fail);
     }
 

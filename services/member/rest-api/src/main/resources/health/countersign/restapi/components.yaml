@@ -218,6 +218,7 @@ responses:
       - `starting` (503): the service has just started and is still loading the records.
       - `unavailable` (503): the service or one of its dependencies is temporarily unavailable.
       - `citation-missing` (503): none of the organizations that could cite the billed care is reachable.
+      - `card-busy` (503): too many requests are waiting to read much of a large card. Try again later.
       - `too-many-changes` (503): changes are arriving faster than they can be committed. Send fewer changes at a time.
       - `signer-unavailable` (503): the organization's key service is unavailable. Try again later.
       - `internal` (500): the service had an internal error. To find the cause, search the service's log for the

@@ -125,6 +125,9 @@ paths:
         Returns the current version of each entry, grouped by section. Entries that are not committed yet are listed
         separately, under `unconfirmed`. Sections that this organization may not read are empty. The request is recorded
         in the audit log.
+
+        A large card is streamed as it was when the response began. If a restriction, a consent or an erasure changes
+        what the caller may read in the meantime, the service closes the connection before the JSON is complete.
       security: [{token: ["cards:read"]}]
       parameters: [$ref: "#/components/parameters/Purpose", $ref: "#/components/parameters/Attachments"]
       responses:

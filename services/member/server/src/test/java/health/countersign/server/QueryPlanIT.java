@@ -82,6 +82,7 @@ class QueryPlanIT extends MemberApiTestBase {
             new BoundedStep("SET noticed = ?", "SCAN missing_contents"),
             // Only the rows that match a search, or that have become due.
             new BoundedStep(" LIMIT ", "(key>? AND key<?)"),
+            new BoundedStep("ORDER BY k.key, k.ord, k.place LIMIT ?", "((key,ord,place)>(?,?,?) AND key<?)"),
             new BoundedStep("LIMIT 1 OFFSET ?", "(type=? AND changed>? AND changed<?)"),
             new BoundedStep("FROM cards WHERE card BETWEEN", "(card>? AND card<?)"),
             new BoundedStep("DELETE FROM idempotency", "(at<?)"),

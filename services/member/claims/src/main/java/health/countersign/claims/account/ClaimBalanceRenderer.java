@@ -15,10 +15,9 @@ import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.report.EntryFieldSource;
 import health.countersign.store.entry.CurrentResourceVersion;
-import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.entry.ResourceRepository;
 import java.math.BigDecimal;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -30,9 +29,11 @@ public record ClaimBalanceRenderer(LocalMember self) implements EntryFieldSource
     private static final String CLAIM = "Claim";
 
     @Override
-    public Map<String, ObjectNode> fields(ResourceAccessPolicy access, CardId card, List<EntryVersion> entries) {
+    public Map<String, ObjectNode> fields(ResourceAccessPolicy access, CardId card) {
         Map<String, ObjectNode> fields = new HashMap<>();
-        if (entries.stream().noneMatch(entry -> entry.type().equals(CLAIM))) {
+        if (!access.allows(CLAIM, card)
+                || !access.lists(card)
+                || new ResourceRepository(access.session()).count(card, CLAIM) == 0) {
             return fields;
         }
         PatientClaims claims = PatientClaims.of(self.epoch(), access, card);

@@ -16,6 +16,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.BearerAuthHandler;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.restapi.CardCursorCodec;
 import io.vertx.core.Future;
@@ -82,16 +83,19 @@ public record BillingReportApi(LocalMember self, StoreExecutor store, AccessAudi
         Optional<String> patient = ReportRequestParser.patient(context);
         int limit = RequestParameterParser.limit(context);
         LocalDate today = LocalDate.ofInstant(caller.requestTime(), ZoneOffset.UTC);
-        Function<Optional<CardId>, Future<PagedReport.Page<CardId>>> pages = after -> store.read(session -> {
-                    BillingReport report = new BillingReport(self, new CardReadPolicy(caller).entries(session), today);
-                    return patient.map(id -> ReportPage.of(
-                                    ReportRequestParser.cardsOf(report.access(), id, after),
-                                    limit,
-                                    card -> rows.apply(report, card)))
-                            .orElseGet(() -> source.page(report, after, limit));
-                })
-                .compose(page -> auditor.record(caller, page.cards(), "billing report " + name, purpose)
-                        .map(new PagedReport.Page<>(page.rows(), page.next())));
+        Cancellation cancellation = Cancellation.of(context);
+        Function<Optional<CardId>, Future<PagedReport.Page<CardId>>> pages =
+                after -> store.read(cancellation, session -> {
+                            BillingReport report =
+                                    new BillingReport(self, new CardReadPolicy(caller).entries(session), today);
+                            return patient.map(id -> ReportPage.of(
+                                            ReportRequestParser.cardsOf(report.access(), id, after),
+                                            limit,
+                                            card -> rows.apply(report, card)))
+                                    .orElseGet(() -> source.page(report, after, limit));
+                        })
+                        .compose(page -> auditor.record(caller, page.cards(), "billing report " + name, purpose)
+                                .map(new PagedReport.Page<>(page.rows(), page.next())));
         CardCursorCodec.open(store, name)
                 .compose(cursors ->
                         new PagedReport<>(name, columns, pages).send(context, cursors::encode, cursors::decode))

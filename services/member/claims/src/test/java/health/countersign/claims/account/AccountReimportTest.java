@@ -9,7 +9,7 @@ import health.countersign.accounts.account.PostingType;
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.BundleTestDriver;
 import health.countersign.member.InMemoryConsortium;
-import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.entry.CardResourceStreams;
 import health.countersign.store.ledger.CardTable;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -97,7 +97,7 @@ class AccountReimportTest {
         List<ObjectNode> export = server
                 .consortium()
                 .member(organization)
-                .read(session -> new ResourceRepository(session).ofCard(card))
+                .read(session -> new CardResourceStreams(session).all(card).toList())
                 .stream()
                 .map(entry -> {
                     String path = entry.type() + "/" + entry.name();

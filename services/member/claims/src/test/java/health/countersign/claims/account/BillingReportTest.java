@@ -12,6 +12,7 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.erasure.ErasureFixture;
+import health.countersign.member.report.CardDocumentParser;
 import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.member.report.FindingCatalog;
 import health.countersign.member.report.ProposalStatusRenderer;
@@ -275,8 +276,7 @@ class BillingReportTest extends ClaimTestBase {
                 node.self(),
                 new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())),
                 new ClaimBalanceRenderer(node.self()));
-        JsonNode claim = node.read(session -> renderer.card(node.staffAccess(session), card))
-                .orElseThrow()
+        JsonNode claim = node.read(session -> CardDocumentParser.read(renderer::card, node.staffAccess(session), card))
                 .at("/sections/billing/entries/0");
         assertThat(claim.path("id").asText()).isEqualTo("c1");
         return Stream.of("/claimState", "/claimPaid/value", "/claimPaid/currency")

@@ -7,12 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.report.CardDocumentParser;
 import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.member.report.FindingCatalog;
 import health.countersign.member.report.ProposalStatusRenderer;
 import health.countersign.member.restriction.RestrictionFixtures;
+import health.countersign.store.entry.CardResourceStreams;
 import health.countersign.store.entry.CurrentResourceVersion;
-import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -165,8 +166,8 @@ class OwnFinancialRecordTest extends BillingTestBase {
     private List<String> visible(String organization) {
         return query(
                 organization,
-                report -> new ResourceRepository(report.access().session())
-                        .ofCard(card).stream()
+                report -> new CardResourceStreams(report.access().session())
+                        .all(card)
                                 .filter(report.access()::allows)
                                 .map(CurrentResourceVersion::id)
                                 .toList());
@@ -176,8 +177,7 @@ class OwnFinancialRecordTest extends BillingTestBase {
         LocalMember self = member(organization).self();
         CardJsonRenderer renderer = new CardJsonRenderer(
                 self, new ProposalStatusRenderer(self, new FindingCatalog(Map.of())), new ClaimBalanceRenderer(self));
-        return query(organization, report -> renderer.card(report.access(), card))
-                .orElseThrow()
+        return query(organization, report -> CardDocumentParser.read(renderer::card, report.access(), card))
                 .at("/sections/billing/entries/0");
     }
 }

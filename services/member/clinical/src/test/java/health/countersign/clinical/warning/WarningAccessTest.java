@@ -14,6 +14,7 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.erasure.ErasureFixture;
+import health.countersign.member.report.CardDocumentParser;
 import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.member.report.EntryFieldSource;
 import health.countersign.member.report.FindingCatalog;
@@ -210,8 +211,7 @@ class WarningAccessTest extends InMemoryConsortiumTestBase {
                 node.self(),
                 new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())),
                 EntryFieldSource.NONE);
-        return node.read(session -> renderer.card(staffAccess(node, session), card))
-                .orElseThrow();
+        return node.read(session -> CardDocumentParser.read(renderer::card, staffAccess(node, session), card));
     }
 
     private static ResourceAccessPolicy staffAccess(InMemoryConsortium.MemberNode node, SqlSession session) {

@@ -10,6 +10,7 @@ import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,15 +23,31 @@ public final class EntryAuthorFinder {
     private final CardId card;
     private final Map<String, List<SignedVersion>> versionsByEntry;
     private final Set<ChangeId> restricted;
+    private final Function<RevisedEntryFinder, Map<SignedVersion, Bytes>> bodyLoader;
 
     /** The bodies are read on first use, because only a caller with limited access needs them. */
     private Map<SignedVersion, Bytes> bodies;
 
+    /** Creates a finder for all entries of a card. */
     public EntryAuthorFinder(ResourceAccessPolicy access, CardId card) {
+        this(access, card, revised -> revised.versions(card), revised -> revised.bodies(card));
+    }
+
+    /** Creates a finder for the entries with the given distinct ids. Its cost does not grow with the card. */
+    public EntryAuthorFinder(ResourceAccessPolicy access, CardId card, List<String> ids) {
+        this(access, card, revised -> revised.versions(card, ids), revised -> revised.bodies(card, ids));
+    }
+
+    private EntryAuthorFinder(
+            ResourceAccessPolicy access,
+            CardId card,
+            Function<RevisedEntryFinder, List<SignedVersion>> versionLoader,
+            Function<RevisedEntryFinder, Map<SignedVersion, Bytes>> bodyLoader) {
         this.access = access;
         this.card = card;
-        this.versionsByEntry = new RevisedEntryFinder(access.session())
-                .versions(card).stream().collect(Collectors.groupingBy(each -> each.type() + "/" + each.id()));
+        this.bodyLoader = bodyLoader;
+        this.versionsByEntry = versionLoader.apply(new RevisedEntryFinder(access.session())).stream()
+                .collect(Collectors.groupingBy(each -> each.type() + "/" + each.id()));
         this.restricted = versionsByEntry.isEmpty() ? Set.of() : new RestrictedChangeTable(access.session()).of(card);
     }
 
@@ -58,7 +75,7 @@ public final class EntryAuthorFinder {
             return true;
         }
         if (bodies == null) {
-            bodies = new RevisedEntryFinder(access.session()).bodies(card);
+            bodies = bodyLoader.apply(new RevisedEntryFinder(access.session()));
         }
         Bytes body = bodies.get(version);
         return body != null

@@ -18,6 +18,7 @@ import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.HomeAddressDetector;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CardResourceStreams;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.DirectoryRepository;
 import health.countersign.store.entry.LinkedCardFinder;
@@ -70,7 +71,9 @@ public final class ResourceAccessPolicy {
 
     /** Returns the policy for one request. The caller must belong to the organization that owns the store. */
     public static ResourceAccessPolicy of(ResourceRepository resources, Caller caller, SmartScopeOperation permission) {
-        return new ResourceAccessPolicy(resources, caller, permission);
+        ResourceAccessPolicy policy = new ResourceAccessPolicy(resources, caller, permission);
+        resources.session().meter().setReadableCards(policy::lists);
+        return policy;
     }
 
     private boolean isInPatientScope(String type, CardId card) {
@@ -254,10 +257,18 @@ public final class ResourceAccessPolicy {
         }
         List<CardId> directories = type.equals(LOCATION) ? new DirectoryRepository(resources).cards() : List.of();
         long hidden = Stream.concat(locks.lockedCards().stream(), directories.stream())
-                .flatMap(card -> resources.ofCard(card, type).stream())
-                .filter(resource -> !isVisible(resource))
-                .count();
+                .mapToLong(card -> countHidden(type, card))
+                .sum();
         return OptionalLong.of(resources.count(type) - hidden);
+    }
+
+    private long countHidden(String type, CardId card) {
+        return lists(card)
+                ? new CardResourceStreams(session())
+                        .ofType(card, type)
+                        .filter(resource -> !isVisible(resource))
+                        .count()
+                : resources.count(card, type);
     }
 
     /**

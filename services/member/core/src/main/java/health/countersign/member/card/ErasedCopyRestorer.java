@@ -33,10 +33,10 @@ public record ErasedCopyRestorer(LocalMember self, SqlSession session, Instant n
                         .endIfBefore(header.card(), change.position().seq())) {
             PeerHistoryAccessPolicy access = new PeerHistoryAccessPolicy(self, session, header.card());
             new CommittedChangeTable(session)
-                    .ofCard(header.card()).stream()
-                            .map(earlier -> earlier.evidence().proposal())
-                            .filter(earlier -> !self.isErased(session, earlier.header()))
-                            .forEach(earlier -> restore(earlier, access));
+                    .stream(header.card())
+                    .map(earlier -> earlier.evidence().proposal())
+                    .filter(earlier -> !self.isErased(session, earlier.header()))
+                    .forEach(earlier -> restore(earlier, access));
         }
     }
 

@@ -51,7 +51,7 @@ public record OwnConsentAccessTracker(LocalMember self, SqlSession session, Inst
             before.forEach(cause -> partial.remove(card, cause));
             partial.add(card, Cause.READER_ONLY);
             new CommittedChangeTable(session)
-                    .ofCard(card)
+                    .stream(card)
                     .forEach(earlier -> new CommittedContentApplier(self, session, now)
                             .requestIfMissing(earlier.evidence().proposal()));
         } else if (!named) {

@@ -9,7 +9,8 @@ import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.bulk.RemovedResourceLog;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.CurrentEntryPager;
+import health.countersign.store.entry.EntryTable.EntryKey;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
@@ -19,6 +20,7 @@ import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.TouchVersionTable;
 import health.countersign.store.receivable.StaleReceivableTable;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -84,16 +86,15 @@ public record WithheldChangeApplier(LocalMember self, SqlSession session, Instan
         if (replaced.isEmpty() || index.isEmpty()) {
             return;
         }
-        for (String name : new EntryTable(session).currentOrdinals(card).keySet()) {
-            if (replaced.contains(TouchKey.of(index.get().array(), name))) {
-                int slash = name.indexOf('/');
-                String type = name.substring(0, slash);
-                String id = name.substring(slash + 1);
-                // The removed entry no longer leads to its account, so all accounts must be computed again.
-                new StaleReceivableTable(session).mark(card);
-                new RemovedResourceLog(session).addWithheld(card, type, id);
-                new RestrictedChangeTable(session).withholdEntry(card, type, id);
-            }
+        List<EntryKey> hidden = new CurrentEntryPager(session, card)
+                .keys()
+                .filter(entry -> replaced.contains(TouchKey.of(index.get().array(), entry.name())))
+                .toList();
+        for (EntryKey entry : hidden) {
+            // The removed entry no longer leads to its account, so all accounts must be computed again.
+            new StaleReceivableTable(session).mark(card);
+            new RemovedResourceLog(session).addWithheld(card, entry.type(), entry.id());
+            new RestrictedChangeTable(session).withholdEntry(card, entry.type(), entry.id());
         }
     }
 }

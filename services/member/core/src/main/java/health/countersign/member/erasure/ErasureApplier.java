@@ -39,9 +39,9 @@ public record ErasureApplier(LocalMember self, SqlSession session) {
 
     private Stream<Parties> formerParties(CardId card) {
         return new CommittedChangeTable(session)
-                .ofCard(card).stream()
-                        .map(change -> change.evidence().header().parties())
-                        .distinct();
+                .stream(card)
+                .map(change -> change.evidence().header().parties())
+                .distinct();
     }
 
     /**

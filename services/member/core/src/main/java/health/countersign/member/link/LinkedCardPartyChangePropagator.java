@@ -50,11 +50,11 @@ public record LinkedCardPartyChangePropagator(LocalMember self, SqlSession sessi
 
     private boolean hasPartyWithoutHistory(CardId card) {
         return new CommittedChangeTable(session)
-                .ofCard(card).stream()
-                        .flatMap(change -> change.evidence().header().handover().stream())
-                        .reduce((earlier, later) -> later)
-                        .filter(last -> !last.history())
-                        .isPresent();
+                .stream(card)
+                .flatMap(change -> change.evidence().header().handover().stream())
+                .reduce((earlier, later) -> later)
+                .filter(last -> !last.history())
+                .isPresent();
     }
 
     private SortedSet<OrganizationId> parties(CardId card) {

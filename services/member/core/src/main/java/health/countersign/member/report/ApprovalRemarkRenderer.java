@@ -9,10 +9,10 @@ import health.countersign.domain.Header;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewResponse.Approval;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.ReviewResponseTable;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,49 +24,47 @@ import java.util.stream.Stream;
  * Renders the reviewers' remarks on a card's entries as JSON. A remark is a non-blocking review finding that an
  * organization attached to its approval.
  */
-final class ApprovalRemarkRenderer {
-    private final LocalMember self;
-    private final FindingCatalog catalog;
-    private final Map<ChangeId, List<Approval>> logged;
-    private final Map<ChangeId, List<Approval>> cache = new HashMap<>();
-
-    ApprovalRemarkRenderer(LocalMember self, FindingCatalog catalog, SqlSession session, CardId card) {
-        this.self = self;
-        this.catalog = catalog;
-        this.logged = new ReviewResponseTable(session)
-                .ofCard(card).stream()
+record ApprovalRemarkRenderer(LocalMember self, FindingCatalog catalog) {
+    /** Returns the approvals with remarks that were read from Kafka, by change. Their signatures are not verified. */
+    static Map<ChangeId, List<Approval>> logged(SqlSession session, List<ChangeId> changes) {
+        return new ReviewResponseTable(session)
+                .ofAll(changes).stream()
                         .flatMap(response -> response.fold(Stream::of, refusal -> Stream.<Approval>empty()))
                         .filter(approval -> !approval.remarks().isEmpty())
                         .collect(Collectors.groupingBy(Approval::change));
     }
 
     /**
-     * Returns the reviewers' remarks on one entry of a change, together with their remarks on the whole change. JSON
-     * pointers in the remarks are relative to the entry's resource.
+     * Returns all valid approvals of a change that have remarks. Approvals are read from both Kafka and the ledger,
+     * because either source can be incomplete.
      *
-     * <p>Remarks are attached to approvals. Approvals are read from both Kafka and the ledger, because either source
-     * can be incomplete.
-     *
-     * @param header supplies the change's header; called only if an approval was found in Kafka but not on the ledger
      * @param onLedger the approvals recorded on the ledger; Kafka may no longer retain them
-     * @param index the index of the entry in its change
+     * @param logged the change's approvals from {@link #logged}
+     * @param header supplies the change's header; called only if an approval was found in Kafka but not on the ledger
      */
-    ArrayNode of(ChangeId change, Supplier<Header> header, List<Approval> onLedger, int index) {
-        ArrayNode nodes = JsonNodeFactory.instance.arrayNode();
-        cache.computeIfAbsent(change, id -> approvalsWithRemarks(id, header, onLedger))
-                .forEach(each -> add(nodes, each, index));
-        return nodes;
-    }
-
-    /** Returns all valid approvals of a change that have remarks. */
-    private List<Approval> approvalsWithRemarks(ChangeId change, Supplier<Header> header, List<Approval> onLedger) {
-        Stream<Approval> others = logged.getOrDefault(change, List.of()).stream()
+    List<Approval> withRemarks(List<Approval> onLedger, List<Approval> logged, Supplier<Header> header) {
+        Stream<Approval> others = logged.stream()
                 .filter(approval ->
                         onLedger.stream().map(ReviewResponse::organization).noneMatch(approval.organization()::equals))
                 .filter(approval -> self.epochs().anyMatch(check -> check.isValidResponse(approval, header.get())));
         return Stream.concat(onLedger.stream(), others)
                 .filter(approval -> !approval.remarks().isEmpty())
                 .toList();
+    }
+
+    /**
+     * Returns the reviewers' remarks on one entry of a change, together with their remarks on the whole change. JSON
+     * pointers in the remarks are relative to the entry's resource. A caller with limited scopes gets none, because a
+     * remark can describe another entry, such as an allergy to a prescribed drug.
+     *
+     * @param index the index of the entry in its change
+     */
+    ArrayNode render(ResourceAccessPolicy access, CardId card, List<Approval> approvals, int index) {
+        ArrayNode nodes = JsonNodeFactory.instance.arrayNode();
+        if (!approvals.isEmpty() && !access.isScopeLimited(card)) {
+            approvals.forEach(each -> add(nodes, each, index));
+        }
+        return nodes;
     }
 
     private void add(ArrayNode nodes, Approval approval, int index) {

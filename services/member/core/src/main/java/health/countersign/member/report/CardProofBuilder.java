@@ -35,7 +35,7 @@ public record CardProofBuilder(LocalMember self, SqlSession session, ResourceAcc
      * The size limit for the content on one page of changes, in bytes. A page ends after the first change that takes it
      * over this limit.
      */
-    private static final long MAX_BYTES = 8_000_000;
+    private static final long MAX_BYTES = 2_000_000;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -86,6 +86,7 @@ public record CardProofBuilder(LocalMember self, SqlSession session, ResourceAcc
     /** Returns a page of a card's changes in ledger order, from the start or after the given change. */
     public Page page(CardId card, Optional<ChangeId> after) {
         requireVisible(card);
+        CardJsonRenderer.reportSize(access, card);
         List<TransactionRef> refs = new CommittedChangeTable(session)
                 .transactionRefs(card, after.map(change -> committed(card, change)), MAX_PAGE_SIZE);
         List<DisclosedChange> page = new ArrayList<>();

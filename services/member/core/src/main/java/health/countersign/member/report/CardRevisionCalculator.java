@@ -3,6 +3,7 @@ package health.countersign.member.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
@@ -13,7 +14,6 @@ import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -24,15 +24,15 @@ public record CardRevisionCalculator(LocalMember self, ResourceAccessPolicy acce
     /** Returns the revision as 64 hexadecimal digits. */
     public String of(CardId card) {
         SqlSession session = access.session();
-        List<StoredProposal.Summary> changes = new ArrayList<>(new ProposalTable(session).ofCard(card));
-        Collections.reverse(changes);
+        ProposalTable proposals = new ProposalTable(session);
         List<String> parts = new ArrayList<>();
-        changes.stream()
+        proposals
+                .newestFirst(card)
                 .filter(this::isVisible)
                 .findFirst()
-                .ifPresent(newest -> parts.add("newest " + newest.change().hex()));
-        changes.stream()
-                .filter(change -> !change.state().isFinal() && isVisible(change))
+                .ifPresent(newest -> parts.add("newest " + newest.hex()));
+        proposals.uncommittedSummaries(card).reversed().stream()
+                .filter(change -> !change.state().isFinal() && isVisible(change.change()))
                 .forEach(pending -> parts.add("pending " + pending.change().hex()));
         new MissingContentTable(session)
                 .of(card).stream()
@@ -51,11 +51,13 @@ public record CardRevisionCalculator(LocalMember self, ResourceAccessPolicy acce
         return Digest.of(String.join("\n", parts).getBytes(UTF_8)).hex();
     }
 
-    private boolean isVisible(StoredProposal.Summary change) {
+    private boolean isVisible(ChangeId change) {
+        ChangeReportFilter filter = new ChangeReportFilter(self, access);
         return new ProposalTable(access.session())
-                        .find(change.change())
-                        .filter(proposal -> self.isInvolved(proposal.header()))
+                        .find(change)
+                        .map(StoredProposal::header)
+                        .filter(header -> self.isInvolved(header) && !filter.isLockedAway(header))
                         .isPresent()
-                && new ChangeReportFilter(self, access).lists(change.change());
+                && filter.lists(change);
     }
 }

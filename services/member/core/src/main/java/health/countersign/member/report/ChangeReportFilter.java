@@ -27,6 +27,14 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
                 .isEmpty();
     }
 
+    /** Returns whether a lock hides a change whatever it contains, so that its content need not be read. */
+    boolean isLockedAway(Header header) {
+        return !access.lists(header.card())
+                && !header.author().equals(self.id())
+                && header.handover().isEmpty()
+                && header.erasure().isEmpty();
+    }
+
     /** Returns the report as the caller may see it, or empty if the caller may not learn of the change. */
     public Optional<Report> apply(Report report) {
         Header header = report.header();

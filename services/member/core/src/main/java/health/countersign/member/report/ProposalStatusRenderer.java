@@ -3,7 +3,6 @@ package health.countersign.member.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsementStatus;
 import health.countersign.domain.Event.ProposalRejected;
@@ -218,8 +217,8 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
     }
 
     /** Returns a renderer for the remarks (non-blocking review findings) on a card's entries. */
-    ApprovalRemarkRenderer remarks(SqlSession session, CardId card) {
-        return new ApprovalRemarkRenderer(self, catalog, session, card);
+    ApprovalRemarkRenderer remarks() {
+        return new ApprovalRemarkRenderer(self, catalog);
     }
 
     static ObjectNode receipt(LedgerTransactionPosition position) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Parties;
+import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.Section;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ResourceAccessPolicy;
@@ -13,14 +14,20 @@ import health.countersign.member.card.EvidenceEntryCodec;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.store.content.Content;
+import health.countersign.store.engine.ReadMeter;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.EntryTable;
+import health.countersign.store.entry.CurrentEntryPager;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Renders the entries of a card that were proposed but are not committed. Their proposals are either still pending, or
@@ -55,32 +62,43 @@ final class UnconfirmedEntryRenderer {
 
     private record ProposalWithEntries(StoredProposal proposal, List<Content.Entry> entries) {}
 
-    /**
-     * Adds each proposed but uncommitted entry to the JSON array of its section, if the caller may read that entry.
-     */
-    void addTo(
-            Map<Section, ArrayNode> lists, CardId card, ApprovalRemarkRenderer remarks, ResourceAccessPolicy access) {
-        if (proposals.isEmpty()) {
-            return;
+    /** Returns each section's proposed but uncommitted entries that the caller may read. */
+    Map<Section, ArrayNode> render(CardId card, ResourceAccessPolicy access) {
+        Map<Section, ArrayNode> lists = new EnumMap<>(Section.class);
+        Stream.of(Section.values()).forEach(section -> lists.put(section, JsonNodeFactory.instance.arrayNode()));
+        List<ProposalWithEntries> all = new ArrayList<>();
+        Map<String, Long> newest = new HashMap<>();
+        for (StoredProposal proposal : proposals) {
+            List<Content.Entry> entries = new ChangeEntryReader(self, session).of(proposal);
+            all.add(new ProposalWithEntries(proposal, entries));
+            entries.forEach(entry -> newest.merge(entry.name(), proposal.ord(), Math::max));
+            session.meter().onRows(card, ReadMeter.ALL_TYPES, newest.size());
         }
-        Map<String, Long> newest = new EntryTable(session).currentOrdinals(card);
-        ChangeEntryReader entries = new ChangeEntryReader(self, session);
-        List<ProposalWithEntries> all = proposals.stream()
-                .map(proposal -> new ProposalWithEntries(proposal, entries.of(proposal)))
-                .toList();
-        all.forEach(proposed -> proposed.entries()
-                .forEach(entry -> newest.merge(entry.name(), proposed.proposal().ord(), Math::max)));
-        for (ProposalWithEntries proposed : all) {
-            StoredProposal proposal = proposed.proposal();
-            ArrayNode list = lists.get(proposal.header().section());
-            for (int index = 0; index < proposed.entries().size(); index++) {
-                Content.Entry entry = proposed.entries().get(index);
-                if ((!proposal.state().isFinal() || newest.get(entry.name()) == proposal.ord())
-                        && !EvidenceEntryCodec.isEvidence(entry.type(), entry.id())
-                        && access.allows(AuthoredEntry.of(proposal.header(), entry))) {
-                    list.add(node(proposal, entry)
-                            .set("remarks", remarks.of(proposal.change(), proposal::header, List.of(), index)));
-                }
+        all.forEach(proposed -> add(lists.get(proposed.proposal().header().section()), proposed, newest, access));
+        return lists;
+    }
+
+    /**
+     * Adds the entries of one proposal to a list.
+     *
+     * @param newest the sequence number of the latest of these proposals that writes an entry, by {@code Type/id}
+     */
+    private void add(
+            ArrayNode list, ProposalWithEntries proposed, Map<String, Long> newest, ResourceAccessPolicy access) {
+        StoredProposal proposal = proposed.proposal();
+        CardId card = proposal.header().card();
+        ApprovalRemarkRenderer remarks = reports.remarks();
+        List<Approval> logged = ApprovalRemarkRenderer.logged(session, List.of(proposal.change()))
+                .getOrDefault(proposal.change(), List.of());
+        List<Approval> approvals = remarks.withRemarks(List.of(), logged, proposal::header);
+        Predicate<Content.Entry> isSuperseded = entry -> newest.get(entry.name()) > proposal.ord()
+                || new CurrentEntryPager(session, card).isNewerThan(entry.type(), entry.id(), proposal.ord());
+        for (int index = 0; index < proposed.entries().size(); index++) {
+            Content.Entry entry = proposed.entries().get(index);
+            if ((!proposal.state().isFinal() || !isSuperseded.test(entry))
+                    && !EvidenceEntryCodec.isEvidence(entry.type(), entry.id())
+                    && access.allows(AuthoredEntry.of(proposal.header(), entry))) {
+                list.add(node(proposal, entry).set("remarks", remarks.render(access, card, approvals, index)));
             }
         }
     }

@@ -1,5 +1,9 @@
 package health.countersign.member.runtime;
 
+import health.countersign.domain.CardId;
+import health.countersign.member.runtime.MeteredRead.Completed;
+import health.countersign.member.runtime.MeteredRead.Deferred;
+import health.countersign.member.runtime.MeteredRead.Outcome;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.store.Database;
 import health.countersign.store.engine.SqlSession;
@@ -22,6 +26,7 @@ public final class StoreExecutor {
     private final Context context;
     private final WorkerExecutor workers;
     private final Database database;
+    private final LargeCardQueue largeCards = new LargeCardQueue(LargeCardQueue.MAX_WAIT);
 
     /** Creates an executor whose futures all complete on the caller's Vert.x context. */
     public StoreExecutor(Vertx vertx, String name, Database database) {
@@ -41,12 +46,43 @@ public final class StoreExecutor {
         return compute(() -> database.read(queuedNanos, work));
     }
 
-    /** Reads the store on a worker thread. Fails with 503 if the read is cancelled before a thread is free. */
+    /**
+     * Reads the store for a request, on a worker thread. If the work turns out to read much of a large card while
+     * another read does too, it is stopped, and repeated when its turn has come. So it must have no side effects.
+     *
+     * <p>Fails with 503 if the read is cancelled before it starts or during its work on a large card. Fails with 503
+     * {@code card-busy} if it exceeds the limits of the {@link LargeCardQueue}.
+     */
     public <T> Future<T> read(Cancellation cancellation, Function<SqlSession, T> work) {
-        return read(session -> {
-            cancellation.check();
-            return work.apply(session);
+        return readMetered(cancellation, work, /* mayRefuse= */ true);
+    }
+
+    /**
+     * Works like {@link #read(Cancellation, Function)}, but waits for its turn without a limit. Use it for background
+     * jobs, and to continue a response that has begun.
+     */
+    public <T> Future<T> readWithoutRefusal(Cancellation cancellation, Function<SqlSession, T> work) {
+        return readMetered(cancellation, work, /* mayRefuse= */ false);
+    }
+
+    private <T> Future<T> readMetered(Cancellation cancellation, Function<SqlSession, T> work, boolean mayRefuse) {
+        return attempt(cancellation, work, /* hasTurn= */ false).compose(outcome -> switch (outcome) {
+            case Completed<T>(T result) -> Future.succeededFuture(result);
+            case Deferred<T>(CardId card, boolean isReadable) -> {
+                // A refusal would tell a caller who may not read the card that it is large.
+                CompletableFuture<Void> turn = mayRefuse && isReadable
+                        ? largeCards.acquireOrRefuse(card, cancellation)
+                        : largeCards.acquire(card, cancellation);
+                yield Future.fromCompletionStage(turn, context.owner().getOrCreateContext())
+                        .compose(v -> attempt(cancellation, work, /* hasTurn= */ true))
+                        .map(repeated -> ((Completed<T>) repeated).result());
+            }
         });
+    }
+
+    private <T> Future<Outcome<T>> attempt(Cancellation cancellation, Function<SqlSession, T> work, boolean hasTurn) {
+        MeteredRead attempt = new MeteredRead(largeCards, cancellation, hasTurn);
+        return read(session -> attempt.run(session, work)).andThen(ended -> attempt.finish());
     }
 
     /** Runs a read-only task against the store on a worker thread. The task returns no result. */

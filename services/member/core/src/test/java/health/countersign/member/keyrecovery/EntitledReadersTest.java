@@ -35,6 +35,7 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.MandatoryRefusalReason;
+import health.countersign.member.report.CardDocumentParser;
 import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.member.report.EntryFieldSource;
 import health.countersign.member.report.FindingCatalog;
@@ -419,8 +420,7 @@ class EntitledReadersTest extends InMemoryConsortiumTestBase {
                 node.self(),
                 new ProposalStatusRenderer(node.self(), new FindingCatalog(Map.of())),
                 EntryFieldSource.NONE);
-        return node.write(session -> report.card(node.staffAccess(session), card)
-                .orElseThrow()
+        return node.write(session -> CardDocumentParser.read(report::card, node.staffAccess(session), card)
                 .path("flags")
                 .findValuesAsText("code"));
     }

@@ -94,8 +94,8 @@ class CardRemarksTest extends InMemoryConsortiumTestBase {
         FindingCatalog catalog = new FindingCatalog(Map.of("outside-visit", "It began at another time."));
         CardJsonRenderer report = new CardJsonRenderer(
                 hospital.self(), new ProposalStatusRenderer(hospital.self(), catalog), EntryFieldSource.NONE);
-        JsonNode body = hospital.write(session -> report.card(hospital.staffAccess(session), card))
-                .orElseThrow();
+        JsonNode body =
+                hospital.write(session -> CardDocumentParser.read(report::card, hospital.staffAccess(session), card));
         for (JsonNode entry : body.path("sections").path("medical").path(list)) {
             if (entry.path("id").textValue().equals(id)) {
                 return entry.path("remarks").findParents("code").stream()

@@ -12,6 +12,7 @@ import health.countersign.store.bulk.ExportJob;
 import health.countersign.store.bulk.ExportJobTable;
 import health.countersign.store.bulk.RemovedResourceLog;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CardResourceStreams;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.LockedCardFinder;
 import java.nio.charset.StandardCharsets;
@@ -123,11 +124,11 @@ final class DeletedFileReader {
                 || new CardAccessChangeTable(access.session()).wasNeverExportable(card)) {
             return Stream.empty();
         }
-        return new ResourceRepository(access.session())
-                .ofCard(card).stream()
-                        .filter(resource -> selection.isRequested(resource.type(), card, resource.search()))
-                        .filter(resource -> request.matchesFilters(resource) && !access.isVisible(resource))
-                        .map(resource -> resource.type() + "/" + resource.name());
+        return new CardResourceStreams(access.session())
+                .all(card)
+                .filter(resource -> selection.isRequested(resource.type(), card, resource.search()))
+                .filter(resource -> request.matchesFilters(resource) && !access.isVisible(resource))
+                .map(resource -> resource.type() + "/" + resource.name());
     }
 
     private boolean isCovered(CardId card, Set<String> formerGroups) {

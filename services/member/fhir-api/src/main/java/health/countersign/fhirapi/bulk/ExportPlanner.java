@@ -1,12 +1,14 @@
 package health.countersign.fhirapi.bulk;
 
 import health.countersign.domain.CardId;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.group.GroupCardFinder;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.fhirapi.search.SearchWarningFinder;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.SequentialFutures;
+import health.countersign.platform.http.Cancellation;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.store.bulk.ExportJob;
 import health.countersign.store.bulk.ExportJobTable;
@@ -14,6 +16,7 @@ import health.countersign.store.bulk.ExportJobTable.ExportedCard;
 import health.countersign.store.bulk.RemovedResourceLog;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CardResourceScanner;
+import health.countersign.store.entry.CardResourceStreams;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.entry.DirectoryRepository;
@@ -21,6 +24,7 @@ import health.countersign.store.entry.ResourceRepository;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -47,12 +51,18 @@ final class ExportPlanner {
     private NavigableMap<String, Long> members = new TreeMap<>();
 
     private String lastCard = "";
-    private boolean hasMoreCards = true;
     private boolean hasCardWarnings;
     private boolean hasDeletions;
     private boolean hasDirectoryChanges;
     private int treatmentOnlyCards;
     private int examined;
+
+    /**
+     * The result of examining some cards.
+     *
+     * @param lastCard the last examined card; empty if no card was left
+     */
+    private record Step(List<ExportedCard> found, Optional<CardId> lastCard, int treatmentOnlyCards) {}
 
     ExportPlanner(StoreExecutor store, ExportClient client, ExportJob job) {
         this.store = store;
@@ -67,7 +77,8 @@ final class ExportPlanner {
     Future<Void> run() {
         return store.check(this::prepare)
                 .compose(v -> SequentialFutures.repeat(
-                        () -> store.read(this::nextCards).compose(this::save).map(saved -> hasMoreCards)))
+                        () -> store.readWithoutRefusal(Cancellation.NEVER, this::nextCards)
+                                .compose(this::complete)))
                 .compose(v -> store.read(this::directories))
                 .compose(this::save)
                 .compose(v -> findDeletions())
@@ -107,7 +118,15 @@ final class ExportPlanner {
         });
     }
 
-    private List<ExportedCard> nextCards(SqlSession session) {
+    /** Stores the result of a step, and returns whether another step follows. */
+    private Future<Boolean> complete(Step step) {
+        treatmentOnlyCards += step.treatmentOnlyCards();
+        step.lastCard().ifPresent(card -> lastCard = card.value());
+        return save(step.found()).map(step.lastCard().isPresent());
+    }
+
+    /** Examines the next cards. A large card can cause a repetition, so this method only adds to sets and flags. */
+    private Step nextCards(SqlSession session) {
         List<CardId> candidates = request.group().isPresent()
                 ? members.tailMap(lastCard, false).keySet().stream()
                         .limit(MAX_CARDS_PER_STEP)
@@ -116,37 +135,52 @@ final class ExportPlanner {
                 : new CardResourceScanner(session).cards(lastCard, MAX_CARDS_PER_STEP);
         ExportSelection selection = new ExportSelection(session, client, job);
         List<ExportedCard> found = new ArrayList<>();
-        hasMoreCards = !candidates.isEmpty();
+        Optional<CardId> last = Optional.empty();
+        int treatmentOnly = 0;
         examined = 0;
         for (int i = 0; i < candidates.size() && examined < MAX_RESOURCES_PER_STEP; i++) {
             CardId card = candidates.get(i);
-            lastCard = card.value();
+            last = Optional.of(card);
             if (selection.isTreatmentOnly(card)) {
-                treatmentOnlyCards += selection.access().lists(card) ? 1 : 0;
+                treatmentOnly += selection.access().lists(card) ? 1 : 0;
             } else if (request.isSystemLevel() || !card.isDirectory()) {
                 long since = selection.hasAccessChanged(card)
                         ? ExportRequest.BEGINNING
-                        : members.getOrDefault(lastCard, request.since());
+                        : members.getOrDefault(card.value(), request.since());
                 examine(selection, card, since).ifPresent(found::add);
             }
         }
-        return found;
+        return new Step(found, last, treatmentOnly);
     }
 
     /** Returns the job's row for a card, or empty if the card has neither resources nor warnings to deliver. */
     private Optional<ExportedCard> examine(ExportSelection selection, CardId card, long since) {
-        SqlSession session = selection.access().session();
-        List<CurrentResourceVersion> changed = new CardResourceScanner(session).changedSince(card, since);
-        List<CurrentResourceVersion> included =
-                changed.stream().filter(selection::includes).toList();
-        examined += changed.size();
-        included.forEach(resource -> types.add(resource.type()));
-        if (addsProviders) {
-            addProviders(selection, card, since, changed);
+        ResourceAccessPolicy access = selection.access();
+        if (!access.lists(card)) {
+            return Optional.empty();
         }
-        Optional<String> warnings = ExportWarnings.outcome(warnings(selection, card, included));
+        boolean hasResources = false;
+        boolean lacksFiles = false;
+        Iterator<CurrentResourceVersion> changed = new CardResourceStreams(access.session())
+                .changedSince(card, since)
+                .iterator();
+        Set<Version> incomplete =
+                changed.hasNext() ? new CardResourceScanner(access.session()).withMissingFiles(card) : Set.of();
+        while (changed.hasNext()) {
+            CurrentResourceVersion resource = changed.next();
+            examined++;
+            if (selection.includes(resource)) {
+                types.add(resource.type());
+                hasResources = true;
+                lacksFiles |= incomplete.contains(resource.version());
+            }
+        }
+        if (addsProviders) {
+            addProviders(selection, card, since);
+        }
+        Optional<String> warnings = ExportWarnings.outcome(warnings(access, card, lacksFiles));
         hasCardWarnings |= warnings.isPresent();
-        return included.isEmpty() && warnings.isEmpty()
+        return !hasResources && warnings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ExportedCard(card, since, warnings, false));
     }
@@ -155,14 +189,10 @@ final class ExportPlanner {
      * Adds the directory entries that a card's changed resources name, because the client may never have received
      * them. If a provider of the card has itself changed, adds all of the card's providers.
      */
-    private void addProviders(
-            ExportSelection selection, CardId card, long since, List<CurrentResourceVersion> changed) {
-        List<CurrentResourceVersion> named = providersOf(selection, changed);
+    private void addProviders(ExportSelection selection, CardId card, long since) {
+        List<CurrentResourceVersion> named = providersOf(selection, card, since);
         if (hasDirectoryChanges && since != ExportRequest.BEGINNING) {
-            List<CurrentResourceVersion> whole =
-                    new ResourceRepository(selection.access().session()).ofCard(card);
-            List<CurrentResourceVersion> all = providersOf(selection, whole);
-            examined += whole.size();
+            List<CurrentResourceVersion> all = providersOf(selection, card, ExportRequest.BEGINNING);
             named = all.stream().anyMatch(provider -> provider.changed() >= since) ? all : named;
         }
         named.stream().filter(selection::includes).forEach(provider -> {
@@ -171,28 +201,26 @@ final class ExportPlanner {
         });
     }
 
-    private static List<CurrentResourceVersion> providersOf(
-            ExportSelection selection, List<CurrentResourceVersion> sources) {
-        ResourceRepository resources = new ResourceRepository(selection.access().session());
-        return new DirectoryRepository(resources)
-                .referencedBy(
-                        sources.stream()
-                                .filter(selection::isReadable)
-                                .map(source -> resources.content(source).body()),
-                        selection::isReadable);
-    }
-
-    private List<SearchWarning> warnings(
-            ExportSelection selection, CardId card, List<CurrentResourceVersion> included) {
-        ResourceAccessPolicy access = selection.access();
-        if (!access.lists(card)) {
+    private List<CurrentResourceVersion> providersOf(ExportSelection selection, CardId card, long since) {
+        SqlSession session = selection.access().session();
+        DirectoryRepository directories = new DirectoryRepository(new ResourceRepository(session));
+        if (directories.cards().isEmpty()) {
             return List.of();
         }
+        Set<FhirReference> references = new HashSet<>();
+        new CardResourceStreams(session).withBodies(card, since).forEach(source -> {
+            examined++;
+            if (selection.isReadable(source.resource())) {
+                DirectoryRepository.providerReferences(source.body()).forEach(references::add);
+            }
+        });
+        return directories.resolve(references, selection::isReadable);
+    }
+
+    private List<SearchWarning> warnings(ResourceAccessPolicy access, CardId card, boolean lacksFiles) {
         List<SearchWarning> warnings = new ArrayList<>(
                 warningFinder(access).ofExportedCard(card, job.kickOff().types()));
-        Set<Version> incomplete =
-                included.isEmpty() ? Set.of() : new CardResourceScanner(access.session()).withMissingFiles(card);
-        if (included.stream().map(CurrentResourceVersion::version).anyMatch(incomplete::contains)) {
+        if (lacksFiles) {
             warnings.add(ExportWarnings.attachmentMissing());
         }
         return List.copyOf(warnings);

@@ -4,6 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.LogicalReference;
+import health.countersign.store.entry.CardResourceStreams;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.HashMap;
@@ -57,7 +58,8 @@ public final class ReferencedResourceLookup {
     private Optional<CurrentResourceVersion> byIdentifier(Optional<String> type, String value) {
         return type.flatMap(resourceType -> Criterion.of(
                         resourceType, "identifier", value.replace("\\", "\\\\").replace(",", "\\,"))
-                .flatMap(criterion -> resources.ofCard(card, resourceType).stream()
+                .flatMap(criterion -> new CardResourceStreams(resources.session())
+                        .ofType(card, resourceType)
                         .filter(resource -> criterion.matches(resource.search()))
                         .findFirst()));
     }

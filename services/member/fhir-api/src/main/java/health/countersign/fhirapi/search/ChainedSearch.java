@@ -96,7 +96,7 @@ final class ChainedSearch {
         private final String type;
         private final List<Criterion> criteria;
         private final ChainPredicate chainPredicate;
-        private final Map<CardId, List<CurrentResourceVersion>> found = new HashMap<>();
+        private final Map<CardId, Optional<CurrentResourceVersion>> firstMatches = new HashMap<>();
         private final Map<CurrentResourceVersion.Version, Boolean> matchCache = new HashMap<>();
 
         TargetCriteria(String type, SearchParameterFilter filter) {
@@ -115,15 +115,19 @@ final class ChainedSearch {
                     resource.version(), version -> chainPredicate.holds().test(resource));
         }
 
-        List<CurrentResourceVersion> matchesOn(CardId card) {
-            return found.computeIfAbsent(
-                    card,
-                    each -> !access.allows(type, card)
-                            ? List.of()
-                            : new SingleCardCandidateSearch(resources, type)
-                                    .candidates(card, criteria).stream()
-                                            .filter(this::matches)
-                                            .toList());
+        /** Streams the matches on a card. Each resource counts against the limit only once. */
+        Stream<CurrentResourceVersion> matchesOn(CardId card) {
+            if (!access.allows(type, card) || !access.lists(card)) {
+                return Stream.empty();
+            }
+            return new SingleCardCandidateSearch(resources, type)
+                    .candidates(card, criteria)
+                    .filter(resource -> Optional.ofNullable(matchCache.get(resource.version()))
+                            .orElseGet(() -> matches(resource)));
+        }
+
+        Optional<CurrentResourceVersion> firstMatchOn(CardId card) {
+            return firstMatches.computeIfAbsent(card, each -> matchesOn(card).findFirst());
         }
     }
 
@@ -206,7 +210,7 @@ final class ChainedSearch {
 
     private boolean refers(CurrentResourceVersion source, SearchParameter reference, TargetCriteria targetCriteria) {
         Stream<CurrentResourceVersion> person = isAbout(reference, targetCriteria.type)
-                ? linkedCards(source.card()).stream().flatMap(card -> targetCriteria.matchesOn(card).stream())
+                ? linkedCards(source.card()).stream().flatMap(card -> targetCriteria.firstMatchOn(card).stream())
                 : Stream.empty();
         return hasLinkedMatch(
                 Stream.concat(person, targets(source, reference).filter(targetCriteria::matches)), source);
@@ -216,13 +220,14 @@ final class ChainedSearch {
             String type, SearchParameter reference, TargetCriteria targetCriteria) {
         if (isAbout(reference, type)) {
             return patient -> hasLinkedMatch(
-                    linkedCards(patient.card()).stream().flatMap(card -> targetCriteria.matchesOn(card).stream()),
+                    linkedCards(patient.card()).stream().flatMap(card -> targetCriteria.firstMatchOn(card).stream()),
                     patient);
         }
         Map<CardId, Set<CurrentResourceVersion.Version>> named = new HashMap<>();
         return target -> named.computeIfAbsent(
                                 target.card(),
-                                card -> targetCriteria.matchesOn(card).stream()
+                                card -> targetCriteria
+                                        .matchesOn(card)
                                         .flatMap(source -> targets(source, reference))
                                         .map(CurrentResourceVersion::version)
                                         .collect(Collectors.toSet()))
@@ -253,21 +258,25 @@ final class ChainedSearch {
             if (targetCards.isEmpty()) {
                 return Optional.empty();
             }
-            List<CurrentResourceVersion> matches = targetCards.get().stream()
-                    .flatMap(card -> targetCriteria.matchesOn(card).stream())
-                    .toList();
-            for (CurrentResourceVersion other : matches) {
-                List<CurrentResourceVersion> related = chain.reverse()
-                        ? targets(other, chain.reference()).toList()
-                        : resources.findReferrers(other, type, ResourceSearch.MAX_RESOURCES + 1);
-                if (related.size() > ResourceSearch.MAX_RESOURCES) {
-                    return Optional.empty();
-                }
-                cards.addAll(linkedCards(other.card()));
-                related.stream().filter(access::allows).forEach(linked -> cards.add(linked.card()));
+            boolean isNarrow = targetCards.get().stream()
+                    .flatMap(targetCriteria::matchesOn)
+                    .allMatch(match -> addRelatedCards(cards, type, chain, match));
+            if (!isNarrow) {
+                return Optional.empty();
             }
         }
         return cards.size() <= MAX_TRACKED_CARDS ? Optional.of(cards) : Optional.empty();
+    }
+
+    /** Adds the cards of the resources that are related to a match. Returns false if there are too many to list. */
+    private boolean addRelatedCards(
+            Set<CardId> cards, String type, ChainedParameter chain, CurrentResourceVersion match) {
+        List<CurrentResourceVersion> related = chain.reverse()
+                ? targets(match, chain.reference()).toList()
+                : resources.findReferrers(match, type, ResourceSearch.MAX_RESOURCES + 1);
+        cards.addAll(linkedCards(match.card()));
+        related.stream().filter(access::allows).forEach(linked -> cards.add(linked.card()));
+        return related.size() <= ResourceSearch.MAX_RESOURCES;
     }
 
     private static boolean isAbout(SearchParameter reference, String target) {

@@ -3,6 +3,7 @@ package health.countersign.fhirapi.search;
 import health.countersign.domain.CardId;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.store.entry.CardResourceStreams;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.entry.ResourceRepository;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,10 +47,15 @@ record IncludedResourceFinder(
                 .flatMap(target -> ResourceSearch.requireWithinLimit(
                         resources.findReferrers(target, include.source(), ResourceSearch.MAX_RESOURCES + 1))
                         .stream());
-        return Stream.concat(
-                        cards.stream().flatMap(card -> resources.ofCard(card, include.source()).stream()), ofOtherCards)
-                .filter(source -> include.targets(source, renderer.links(source.card()))
-                        .anyMatch(target -> matches.contains(target.version())))
-                .toList();
+        Predicate<CurrentResourceVersion> refers = source -> include.targets(source, renderer.links(source.card()))
+                .anyMatch(target -> matches.contains(target.version()));
+        Stream<CurrentResourceVersion> ofSameCards = cards.stream()
+                .flatMap(card -> ResourceSearch.requireWithinLimit(new CardResourceStreams(resources.session())
+                        .ofType(card, include.source())
+                        .filter(refers.and(access::allows))
+                        .limit(ResourceSearch.MAX_RESOURCES + 1L)
+                        .toList())
+                        .stream());
+        return Stream.concat(ofSameCards, ofOtherCards.filter(refers)).toList();
     }
 }

@@ -3,55 +3,81 @@ package health.countersign.fhirapi.search;
 import health.countersign.domain.CardId;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchParameterRegistry;
+import health.countersign.store.entry.CardResourceStreams;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Selects the result of {@code $lastn}: the latest Observations for each code and patient. */
+/**
+ * Selects the result of {@code $lastn}: the latest Observations for each code and patient. Observations that have any
+ * coding in common are treated as having the same code. Only the ids of the latest Observations are held in memory.
+ */
 final class LastNObservationSelector {
+    private static final String OBSERVATION = "Observation";
     private static final SearchParameter DATE =
-            SearchParameterRegistry.r4().find("Observation", "date").orElseThrow();
+            SearchParameterRegistry.r4().find(OBSERVATION, "date").orElseThrow();
 
     private final ResourceRepository resources;
+    private final int max;
     private final Map<CardId, CardId> people = new HashMap<>();
+    private final Map<String, String> sameAs = new HashMap<>();
+    private final Map<String, LatestNames> byFirstCode = new HashMap<>();
 
-    LastNObservationSelector(ResourceRepository resources) {
+    /** The FHIR ids of a group's latest {@code max} Observations, and of those that tie with the oldest of them. */
+    private final class LatestNames {
+        private final NavigableMap<String, List<String>> byDate = new TreeMap<>();
+        private int size;
+
+        void add(String date, List<String> names) {
+            byDate.computeIfAbsent(date, first -> new ArrayList<>()).addAll(names);
+            size += names.size();
+            while (size - byDate.firstEntry().getValue().size() >= max) {
+                size -= byDate.pollFirstEntry().getValue().size();
+            }
+        }
+    }
+
+    /** Creates a selector for the latest {@code max} Observations of each code, where {@code max} is positive. */
+    LastNObservationSelector(ResourceRepository resources, int max) {
         this.resources = resources;
+        this.max = max;
+    }
+
+    void add(CurrentResourceVersion observation) {
+        List<String> codes = codes(observation);
+        String kind = kind(codes.getFirst());
+        codes.stream().map(this::kind).filter(other -> !other.equals(kind)).forEach(other -> sameAs.put(other, kind));
+        byFirstCode
+                .computeIfAbsent(codes.getFirst(), first -> new LatestNames())
+                .add(observation.sortKey(DATE), List.of(observation.name()));
     }
 
     /**
-     * Returns the latest {@code max} Observations for each code. Observations that have any coding in common are
-     * treated as having the same code. If several Observations tie for the last place because they have the same date,
+     * Returns the latest of the added Observations. If several tie for the last place because they have the same date,
      * all are returned, even if that exceeds {@code max}.
      */
-    List<CurrentResourceVersion> select(List<CurrentResourceVersion> all, int max) {
-        Map<String, String> sameAs = new HashMap<>();
-        Map<CurrentResourceVersion, String> first = new HashMap<>();
-        for (CurrentResourceVersion observation : all) {
-            List<String> codes = codes(observation);
-            first.put(observation, codes.get(0));
-            String kind = kind(sameAs, codes.get(0));
-            codes.stream()
-                    .map(code -> kind(sameAs, code))
-                    .filter(other -> !other.equals(kind))
-                    .forEach(other -> sameAs.put(other, kind));
-        }
-        return all.stream().collect(Collectors.groupingBy(each -> kind(sameAs, first.get(each)))).values().stream()
-                .flatMap(kind -> latest(kind, max))
-                .toList();
+    Stream<CurrentResourceVersion> selected() {
+        Map<String, LatestNames> byKind = new HashMap<>();
+        byFirstCode.forEach((code, latest) ->
+                latest.byDate.forEach(byKind.computeIfAbsent(kind(code), first -> new LatestNames())::add));
+        Stream<String> names = byKind.values().stream()
+                .flatMap(latest -> latest.byDate.values().stream())
+                .flatMap(List::stream);
+        return new CardResourceStreams(resources.session()).named(OBSERVATION, names);
     }
 
     /**
      * Returns the one code that represents the given code and all of its equivalents. Two codes are equivalent if they
      * occur together in one Observation.
      */
-    private static String kind(Map<String, String> sameAs, String code) {
+    private String kind(String code) {
         String kind = code;
         while (sameAs.containsKey(kind)) {
             kind = sameAs.get(kind);
@@ -74,15 +100,5 @@ final class LastNObservationSelector {
 
     private String text(CurrentResourceVersion observation) {
         return resources.tree(observation).at("/code/text").asText();
-    }
-
-    private static Stream<CurrentResourceVersion> latest(List<CurrentResourceVersion> kind, int max) {
-        String last = kind.stream()
-                .map(each -> each.sortKey(DATE))
-                .sorted(Comparator.reverseOrder())
-                .skip(max - 1L)
-                .findFirst()
-                .orElse("");
-        return kind.stream().filter(each -> each.sortKey(DATE).compareTo(last) >= 0);
     }
 }

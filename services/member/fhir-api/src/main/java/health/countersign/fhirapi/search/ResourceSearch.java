@@ -11,7 +11,6 @@ import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.entry.DirectoryRepository;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +18,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +59,11 @@ public record ResourceSearch(
 
         public SearchResult(List<Match> matches, Optional<Cursor> next, OptionalLong total) {
             this(matches, next, total, Set.of(), ANYWHERE);
+        }
+
+        /** Returns the result of a search that returns only a count. */
+        static SearchResult ofCount(OptionalLong total, Set<CardId> countedCards) {
+            return new SearchResult(List.of(), Optional.empty(), total, countedCards, ANYWHERE);
         }
 
         private SearchResult withScope(Scope searched) {
@@ -125,15 +128,11 @@ public record ResourceSearch(
     /** Runs {@code $lastn}: returns the latest Observations for each code, for the patients that the search names. */
     SearchResult latest(SearchQuery query, int max) {
         return find(query, (cards, filters) -> {
-            SingleCardCandidateSearch search =
-                    new SingleCardCandidateSearch(resources, query.type().orElseThrow());
-            List<CurrentResourceVersion> all = cards
-                    .orElseThrow(() -> Problems.malformed(
-                            "$lastn requires a patient, as in $lastn?patient=123&category=vital-signs."))
-                    .stream()
-                    .flatMap(card -> filter(search.candidates(card, query.criteria()), filters).stream())
-                    .toList();
-            return sorted(query, new LastNObservationSelector(resources).select(all, max));
+            Set<CardId> named = cards.orElseThrow(() ->
+                    Problems.malformed("$lastn requires a patient, as in $lastn?patient=123&category=vital-signs."));
+            LastNObservationSelector selector = new LastNObservationSelector(resources, max);
+            matchesOnCards(query, named, filters).forEach(selector::add);
+            return sorted(query, selector.selected());
         });
     }
 
@@ -169,15 +168,9 @@ public record ResourceSearch(
         String type = query.type().orElseThrow();
         List<CurrentResourceVersion> members = new MemberOrganizationRenderer(visibility).search(query);
         if (!members.isEmpty()) {
-            List<CurrentResourceVersion> stored = cards.map(named -> named.stream()
-                            .flatMap(card -> resources.ofCard(card, type).stream())
-                            .toList())
-                    .or(() -> findByIndex(type, query.criteria()))
-                    .orElseGet(() -> all(query));
-            return sorted(
-                    query,
-                    Stream.concat(members.stream().filter(access::allows), filter(stored, filters).stream())
-                            .toList());
+            Stream<CurrentResourceVersion> stored = cards.map(named -> matchesOnCards(query, named, filters))
+                    .orElseGet(() -> filter(findByIndex(type, query.criteria()).orElseGet(() -> all(query)), filters));
+            return sorted(query, Stream.concat(members.stream().filter(access::allows), stored));
         }
         if (cards.isPresent()) {
             return findOnCards(query, cards.get(), filters);
@@ -201,27 +194,9 @@ public record ResourceSearch(
 
     /** Returns a page of all readable resources on the cards, Patients first, with the providers they name. */
     SearchResult everything(Set<CardId> cards, Set<String> types, long since, PageRequest page) {
-        List<CurrentResourceVersion> own = cards.stream()
-                .flatMap(card -> resources.ofCard(card).stream())
-                .filter(access::allows)
-                .toList();
-        List<CurrentResourceVersion> providers = new DirectoryRepository(resources)
-                .referencedBy(
-                        own.stream().map(resource -> resources.content(resource).body()),
-                        entry -> access.allows(entry) && visibility.reads(entry.type()));
-        // A new entry can name a provider that has not changed, and that the client has never received.
-        boolean hasChanges = own.stream().anyMatch(resource -> resource.changed() >= since);
-        List<Match> matches = Stream.concat(own.stream(), providers.stream())
-                .filter(resource -> types.isEmpty() || types.contains(resource.type()))
-                .filter(resource -> resource.changed() >= since || (hasChanges && resource.isInDirectory()))
-                .map(resource -> new Match(
-                        resource,
-                        new Cursor(List.of(
-                                resource.type().equals("Patient") ? "0" : "1",
-                                resource.version().text()))))
-                .toList();
-        Comparator<Cursor> order = Comparator.comparing(cursor -> String.join(" ", cursor.keys()));
-        return paged(matches, order, page).withScope(new Scope(cards, access::allows));
+        return new EverythingSearch(access, visibility, types, since, page)
+                .find(cards)
+                .withScope(new Scope(cards, access::allows));
     }
 
     /** Returns the cards to which the conditions limit a search, or empty if they do not limit it. */
@@ -241,11 +216,18 @@ public record ResourceSearch(
                 .map(all -> all.iterator().next())
                 .filter(card -> access.allowsAll(type, card))
                 .flatMap(card -> search.page(card, query.order(), query.page()));
-        return page.orElseGet(() -> sorted(
-                query,
-                cards.stream()
-                        .flatMap(card -> filter(search.candidates(card, query.criteria()), filters).stream())
-                        .toList()));
+        return page.orElseGet(() -> sorted(query, matchesOnCards(query, cards, filters)));
+    }
+
+    /** Streams the matches on some cards. A card of which the caller may read nothing is not read at all. */
+    private Stream<CurrentResourceVersion> matchesOnCards(
+            SearchQuery query, Set<CardId> cards, List<SearchPredicate> filters) {
+        SingleCardCandidateSearch search =
+                new SingleCardCandidateSearch(resources, query.type().orElseThrow());
+        return cards.stream()
+                .filter(access::lists)
+                .flatMap(card -> search.candidates(card, query.criteria()))
+                .filter(candidate -> matches(candidate, filters));
     }
 
     private Optional<List<CurrentResourceVersion>> findByIndex(String type, List<Criterion> criteria) {
@@ -289,11 +271,9 @@ public record ResourceSearch(
                 "The search would examine more than " + limit + ". Narrow it by patient or by other parameters.");
     }
 
-    private List<CurrentResourceVersion> filter(
+    private Stream<CurrentResourceVersion> filter(
             List<CurrentResourceVersion> candidates, List<SearchPredicate> filters) {
-        return candidates.stream()
-                .filter(candidate -> matches(candidate, filters))
-                .toList();
+        return candidates.stream().filter(candidate -> matches(candidate, filters));
     }
 
     private boolean matches(CurrentResourceVersion candidate, List<SearchPredicate> filters) {
@@ -301,46 +281,11 @@ public record ResourceSearch(
                 && filters.stream().allMatch(condition -> condition.predicate().test(candidate));
     }
 
-    private static SearchResult sorted(SearchQuery query, List<CurrentResourceVersion> found) {
+    private static SearchResult sorted(SearchQuery query, Stream<CurrentResourceVersion> found) {
         SortOrder order = query.order();
-        List<Match> matches = found.stream()
-                .map(resource -> new Match(resource, order.cursor(resource)))
-                .toList();
-        return paged(matches, order.comparator(), query.page());
-    }
-
-    private static SearchResult paged(List<Match> matches, Comparator<Cursor> order, PageRequest page) {
-        List<Match> rest = matches.stream()
-                .filter(match -> page.after()
-                        .filter(after -> order.compare(match.place(), after) <= 0)
-                        .isEmpty())
-                .sorted(Comparator.comparing(Match::place, order))
-                .limit(page.count() + 1L)
-                .toList();
-        OptionalLong total = OptionalLong.of(matches.size());
-        return rest.size() > page.count() && page.count() > 0
-                ? new SearchResult(
-                        rest.subList(0, page.count()),
-                        Optional.of(rest.get(page.count() - 1).place()),
-                        total)
-                : new SearchResult(
-                        page.count() == 0 ? List.of() : rest,
-                        Optional.empty(),
-                        total,
-                        countedCards(matches, page),
-                        SearchResult.ANYWHERE);
-    }
-
-    /**
-     * Returns the cards to record in the access audit log for a search that returns only a count. These are the cards
-     * of the counted resources, because a count over a few patients discloses information about each of them. The
-     * result is empty if the number of cards exceeds the maximum page size.
-     */
-    private static Set<CardId> countedCards(List<Match> matches, PageRequest page) {
-        Set<CardId> cards = page.count() > 0
-                ? Set.of()
-                : matches.stream().map(match -> match.resource().card()).collect(Collectors.toSet());
-        return cards.size() > PageRequest.MAX_COUNT ? Set.of() : cards;
+        MatchPageCollector page = new MatchPageCollector(order.comparator(), query.page());
+        found.forEach(resource -> page.add(new Match(resource, order.cursor(resource))));
+        return page.result();
     }
 
     /**
@@ -384,6 +329,6 @@ public record ResourceSearch(
         }
         return isWide(query)
                 ? OptionalLong.empty()
-                : OptionalLong.of(filter(all(query), filters).size());
+                : OptionalLong.of(filter(all(query), filters).count());
     }
 }

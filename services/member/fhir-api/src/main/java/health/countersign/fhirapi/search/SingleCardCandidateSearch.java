@@ -6,12 +6,14 @@ import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder.Range;
 import health.countersign.fhirapi.search.ResourceSearch.Match;
 import health.countersign.fhirapi.search.ResourceSearch.SearchResult;
+import health.countersign.store.entry.CardResourceStreams;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Searches one card and reads as little of it as possible, because a patient may have many thousands of Observations.
@@ -20,16 +22,17 @@ record SingleCardCandidateSearch(ResourceRepository resources, String type) {
     private static final Version FIRST = new Version(-1, 0);
 
     /**
-     * Returns candidates for a search on one card. They include every resource on the card that matches all criteria,
+     * Streams candidates for a search on one card. They include every resource on the card that matches all criteria,
      * and possibly other resources.
      */
-    List<CurrentResourceVersion> candidates(CardId card, List<Criterion> criteria) {
+    Stream<CurrentResourceVersion> candidates(CardId card, List<Criterion> criteria) {
+        CardResourceStreams streams = new CardResourceStreams(resources.session());
         return criteria.stream()
                 .flatMap(criterion -> CardIndexKeyBuilder.of(card.value(), type, criterion).stream())
                 .findFirst()
                 .filter(ranges -> resources.hasKeys(card, type))
-                .map(ranges -> resources.findInRanges(ranges, Integer.MAX_VALUE))
-                .orElseGet(() -> resources.ofCard(card, type));
+                .map(ranges -> streams.inRanges(card, type, ranges))
+                .orElseGet(() -> streams.ofType(card, type));
     }
 
     /**

@@ -4,6 +4,7 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.platform.AesGcm;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CardResourceStreams;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
@@ -55,10 +56,9 @@ public record RemovedResourceLog(SqlSession session) {
         Set<Long> ordinals = changes.stream().map(StoredProposal::ord).collect(Collectors.toSet());
         add(
                 card,
-                () -> new ResourceRepository(session)
-                        .ofCard(card).stream()
-                                .filter(resource ->
-                                        ordinals.contains(resource.version().ord())));
+                () -> new CardResourceStreams(session)
+                        .all(card)
+                        .filter(resource -> ordinals.contains(resource.version().ord())));
     }
 
     /** Records that an entry is about to be withheld from this organization. */

@@ -1,6 +1,7 @@
 package health.countersign.store.engine;
 
 import health.countersign.domain.BoundedMap;
+import health.countersign.domain.CardId;
 import health.countersign.platform.operations.WorkCounter;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -37,6 +39,7 @@ public final class SqlSession implements AutoCloseable {
     private final Map<List<Object>, Object> rowCache = BoundedMap.lru(MAX_CACHED_ROWS);
     private final StatementExecutor statements;
     private boolean writing;
+    private ReadMeter meter = ReadMeter.NONE;
 
     public SqlSession(Connection connection) {
         this(connection, KeyCipher.NONE);
@@ -67,8 +70,38 @@ public final class SqlSession implements AutoCloseable {
         return connection;
     }
 
+    /** Returns the meter of the current read. */
+    public ReadMeter meter() {
+        return meter;
+    }
+
+    /** Runs some work, and reports its progress to a meter. */
+    public <T> T withMeter(ReadMeter workMeter, Function<SqlSession, T> work) {
+        meter = workMeter;
+        try {
+            return work.apply(this);
+        } finally {
+            meter = ReadMeter.NONE;
+        }
+    }
+
+    /**
+     * Returns a mapper that reports its rows to the {@link #meter}. Use it for every query whose result grows with a
+     * card.
+     *
+     * @param kind see {@link ReadMeter#onRows}
+     */
+    public <T> RowMapper<T> metered(CardId card, String kind, RowMapper<T> mapper) {
+        AtomicInteger rows = new AtomicInteger();
+        return row -> {
+            meter.onRows(card, kind, rows.incrementAndGet());
+            return mapper.read(row);
+        };
+    }
+
     /** Returns all rows in the order of the query. */
     public <T> List<T> list(String sql, RowMapper<T> row, Object... arguments) {
+        meter.onQuery();
         return statements.query(sql, arguments, rows -> {
             List<T> list = new ArrayList<>();
             while (rows.next()) {
@@ -147,6 +180,7 @@ public final class SqlSession implements AutoCloseable {
 
     /** Returns the first row, if any. */
     public <T> Optional<T> one(String sql, RowMapper<T> row, Object... arguments) {
+        meter.onQuery();
         return statements.query(
                 sql, arguments, rows -> rows.next() ? Optional.ofNullable(row.read(rows)) : Optional.empty());
     }

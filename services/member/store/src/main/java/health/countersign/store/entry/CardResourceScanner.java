@@ -23,13 +23,10 @@ public record CardResourceScanner(SqlSession session) {
                 limit);
     }
 
-    /** Returns all resources of a card that arrived at or after a time. */
-    public List<CurrentResourceVersion> changedSince(CardId card, long since) {
-        return session.list(
-                SELECT + "WHERE r.card = ? AND r.changed >= ?", CurrentResourceVersion::row, card.value(), since);
-    }
-
-    /** Returns up to {@code limit} such resources of one type, starting after the entry id {@code after}. */
+    /**
+     * Returns up to {@code limit} resources of one type that arrived at or after a time, starting after the entry id
+     * {@code after}.
+     */
     public List<CurrentResourceVersion> changedSince(CardId card, long since, String type, String after, int limit) {
         // Adding 0 keeps the database from choosing the index of arrival times, which spans all cards.
         return session.list(

@@ -12,6 +12,7 @@ import health.countersign.rules.resource.HomeAddressDetector;
 import health.countersign.rules.resource.ProviderIdentityComparator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -78,15 +79,12 @@ public record DirectoryRepository(ResourceRepository resources) {
     /**
      * Returns the directory entries to which some resources refer, directly or through other directory entries.
      *
-     * @param bodies the signed resources of patients' cards. They are scanned and not parsed, because a card is large.
+     * @param references the resources' {@linkplain #providerReferences references}
      * @param readable tests whether the caller may read an entry; the references of other entries are not followed
      */
-    public List<CurrentResourceVersion> referencedBy(Stream<Bytes> bodies, Predicate<CurrentResourceVersion> readable) {
-        if (cards().isEmpty()) {
-            return List.of();
-        }
-        Deque<CurrentResourceVersion> pending = bodies.flatMap(DirectoryRepository::globalReferences)
-                .distinct()
+    public List<CurrentResourceVersion> resolve(
+            Collection<FhirReference> references, Predicate<CurrentResourceVersion> readable) {
+        Deque<CurrentResourceVersion> pending = references.stream()
                 .flatMap(reference -> findGlobal(reference).stream())
                 .collect(Collectors.toCollection(ArrayDeque::new));
         Set<CurrentResourceVersion> found = new LinkedHashSet<>();
@@ -105,10 +103,15 @@ public record DirectoryRepository(ResourceRepository resources) {
         return List.copyOf(found);
     }
 
-    private static Stream<FhirReference> globalReferences(Bytes body) {
+    /**
+     * Returns the references in a signed resource that can point to a directory entry. The resource is scanned and not
+     * parsed, because a card is large.
+     */
+    public static Stream<FhirReference> providerReferences(Bytes body) {
         return GLOBAL_REFERENCE
                 .matcher(new String(body.array(), StandardCharsets.ISO_8859_1))
                 .results()
+                .filter(match -> DirectoryContentPolicy.allowsType(match.group(1)))
                 .map(match -> FhirReference.of(match.group(1) + "/" + match.group(2)));
     }
 

@@ -197,21 +197,9 @@ public record EntryTable(SqlSession session) {
         return session.list(CURRENT + " ORDER BY c.section, c.type, c.id", EntryTable::row, card.value());
     }
 
-    /**
-     * Maps each committed entry of a card to the proposal that wrote it. An entry is identified by its name, such as
-     * {@code Observation/123}. A proposal is identified by its sequence number, which reflects the order of arrival at
-     * this store.
-     */
-    public Map<String, Long> currentOrdinals(CardId card) {
-        return session.map(
-                "SELECT type, id, ord FROM current_entries WHERE card = ?",
-                row -> row.getString(1) + "/" + row.getString(2),
-                row -> row.getLong(3),
-                card.value());
-    }
-
     public List<EntryVersion> current(CardId card, String type) {
-        return session.listByKey(CURRENT + " AND c.type = ?", EntryTable::row, card.value(), type);
+        return session.listByKey(
+                CURRENT + " AND c.type = ?", session.metered(card, type, EntryTable::row), card.value(), type);
     }
 
     /** Returns the restricted medical entries of a card that are either committed and current, or undecided. */

@@ -74,9 +74,10 @@ public record ObservationSeriesIndex(SqlSession session) {
      * release has stored since this service started.
      */
     public List<Row> withoutSeries(CardId card) {
+        SqlSession.RowMapper<Row> mapper = session.metered(card, "Observation", Row::of);
         return Stream.of("r.series > '' AND r.series = '" + ObservationSeriesKey.NO_SERIES + "'", UNINDEXED)
                 .flatMap(condition ->
-                        session.list(SELECT + "r.card = ? AND " + condition, Row::of, card.value()).stream())
+                        session.list(SELECT + "r.card = ? AND " + condition, mapper, card.value()).stream())
                 .toList();
     }
 

@@ -192,11 +192,6 @@ public record ResourceRepository(SqlSession session) {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Returns all entries of a card. */
-    public List<CurrentResourceVersion> ofCard(CardId card) {
-        return session.list(SELECT + "WHERE r.card = ?", CurrentResourceVersion::row, card.value());
-    }
-
     /** Returns whether a card has no resources, as before its first commit. */
     public boolean isEmpty(CardId card) {
         return session.oneRepeated(
@@ -204,10 +199,13 @@ public record ResourceRepository(SqlSession session) {
                 .isEmpty();
     }
 
-    /** Returns all entries of one type on a card. */
+    /** Returns all entries of one type on a card. For a type that can be numerous, use {@link CardResourceStreams}. */
     public List<CurrentResourceVersion> ofCard(CardId card, String type) {
         return session.listByKey(
-                SELECT + "WHERE r.card = ? AND r.type = ?", CurrentResourceVersion::row, card.value(), type);
+                SELECT + "WHERE r.card = ? AND r.type = ?",
+                session.metered(card, type, CurrentResourceVersion::row),
+                card.value(),
+                type);
     }
 
     /** Returns up to {@code limit} cards that have a Claim, in ascending order, starting after the given card. */
@@ -380,7 +378,7 @@ public record ResourceRepository(SqlSession session) {
                 "SELECT r.ord, r.place, p.change_id, r.changed, p.author, e.body"
                         + " FROM resources r CROSS JOIN entries e CROSS JOIN proposals p"
                         + " WHERE r.card = ? AND r.type = ? AND e.ord = r.ord AND e.place = r.place AND p.ord = r.ord",
-                row -> new Version(row.getLong(1), row.getInt(2)),
+                session.metered(card, type, row -> new Version(row.getLong(1), row.getInt(2))),
                 row -> new Content(
                         new ChangeId(row.getString(3)),
                         row.getLong(4),

@@ -10,8 +10,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Finds the versions of those entries of a card that were written more than once. Each method runs one query. */
+/** Finds the versions of those entries of a card that were written more than once. */
 public record RevisedEntryFinder(SqlSession session) {
     /** The subquery reads only an index, so an entry with a single version costs almost nothing. */
     private static final String FROM =
@@ -19,6 +20,12 @@ public record RevisedEntryFinder(SqlSession session) {
                     + " CROSS JOIN entries e CROSS JOIN proposals p CROSS JOIN changes c"
                     + " WHERE e.card = ? AND e.id = revised.id AND e.type = revised.type AND p.ord = e.ord"
                     + " AND c.change_id = p.change_id";
+
+    private static final String FROM_IDS = " FROM (SELECT card, id, type FROM entries WHERE card = ? AND id IN (%s)"
+            + " GROUP BY card, id, type HAVING count(*) > 1) revised"
+            + " CROSS JOIN entries e CROSS JOIN proposals p CROSS JOIN changes c"
+            + " WHERE e.card = revised.card AND e.id = revised.id AND e.type = revised.type AND p.ord = e.ord"
+            + " AND c.change_id = p.change_id";
 
     /** A committed version of an entry, and the member that signed it. */
     public record SignedVersion(String type, String id, ChangeId change, OrganizationId author) {}
@@ -40,6 +47,27 @@ public record RevisedEntryFinder(SqlSession session) {
                 row -> StoredBodyCodec.decode(row.getBytes(5)),
                 card.value(),
                 card.value());
+    }
+
+    /** Works like {@link #versions(CardId)} for the entries with the given distinct ids. */
+    public List<SignedVersion> versions(CardId card, List<String> ids) {
+        return session.listIn(
+                "SELECT e.type, e.id, p.change_id, p.author" + FROM_IDS + " ORDER BY c.seq, c.place",
+                RevisedEntryFinder::row,
+                ids,
+                card.value());
+    }
+
+    /** Works like {@link #bodies(CardId)} for the entries with the given distinct ids. */
+    public Map<SignedVersion, Bytes> bodies(CardId card, List<String> ids) {
+        return session
+                .listIn(
+                        "SELECT e.type, e.id, p.change_id, p.author, e.body" + FROM_IDS,
+                        row -> Map.entry(row(row), StoredBodyCodec.decode(row.getBytes(5))),
+                        ids,
+                        card.value())
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     private static SignedVersion row(ResultSet row) throws SQLException {

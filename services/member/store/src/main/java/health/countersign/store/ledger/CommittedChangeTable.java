@@ -8,7 +8,10 @@ import health.countersign.domain.LedgerTransactionPosition;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.store.engine.JsonColumnCodec;
+import health.countersign.store.engine.KeysetStream;
+import health.countersign.store.engine.ReadMeter;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.engine.SqlSession.RowMapper;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -16,12 +19,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Stores this organization's local view of the ledger: the processed transactions, their valid changes and any protocol
  * violations.
  */
 public record CommittedChangeTable(SqlSession session) {
+    private static final int BATCH_SIZE = 20;
     private static final String SELECT = "SELECT evidence, lane, seq, transaction_id, height, place FROM changes ";
 
     /**
@@ -68,6 +74,46 @@ public record CommittedChangeTable(SqlSession session) {
                 row -> new ChangeId(row.getString(6)),
                 row -> receipt(row),
                 card.value());
+    }
+
+    /** Works like {@link #receipts(CardId)} for the given distinct changes. */
+    public Map<ChangeId, Receipt> receiptsOf(List<ChangeId> changes) {
+        return session
+                .listIn(
+                        "SELECT evidence, lane, seq, transaction_id, height, change_id FROM changes"
+                                + " WHERE change_id IN (%s)",
+                        row -> Map.entry(new ChangeId(row.getString(6)), receipt(row)),
+                        changes.stream().map(ChangeId::hex).toList())
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Returns the latest committed change of a card. */
+    public Optional<CommittedChange> latest(CardId card) {
+        return session.one(
+                SELECT + "WHERE card = ? ORDER BY seq DESC, place DESC LIMIT 1",
+                CommittedChangeTable::row,
+                card.value());
+    }
+
+    /** Streams the changes of a card in lane order. The stream must be consumed within the session's transaction. */
+    public Stream<CommittedChange> stream(CardId card) {
+        return streamAfter(card, Optional.empty());
+    }
+
+    /** Works like {@link #stream}, but starts after the given change, if there is one. */
+    public Stream<CommittedChange> streamAfter(CardId card, Optional<CommittedChange> after) {
+        RowMapper<CommittedChange> mapper = session.metered(card, ReadMeter.CHANGES, CommittedChangeTable::row);
+        return KeysetStream.of(BATCH_SIZE, last -> {
+            Optional<CommittedChange> previous = last.or(() -> after);
+            return session.list(
+                    SELECT + "WHERE card = ? AND (seq, place) > (?, ?) ORDER BY seq, place LIMIT ?",
+                    mapper,
+                    card.value(),
+                    previous.map(change -> change.position().seq()).orElse(-1L),
+                    previous.map(CommittedChange::place).orElse(0),
+                    BATCH_SIZE);
+        });
     }
 
     /**

@@ -40,7 +40,7 @@ public record RestrictedChangeTable(SqlSession session) {
     /** Returns the committed restricted changes of a card that have not been erased. */
     public Set<ChangeId> of(CardId card) {
         return Set.copyOf(session.list(
-                "SELECT change_id FROM restricted_entries WHERE card = ?",
+                "SELECT DISTINCT change_id FROM restricted_entries WHERE card = ?",
                 row -> new ChangeId(row.getString(1)),
                 card.value()));
     }

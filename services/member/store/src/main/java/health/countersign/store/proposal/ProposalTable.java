@@ -13,16 +13,22 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.Signature;
 import health.countersign.store.engine.JsonColumnCodec;
+import health.countersign.store.engine.KeysetStream;
+import health.countersign.store.engine.ReadMeter;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.engine.SqlSession.RowMapper;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Stores proposals and their states. */
 public record ProposalTable(SqlSession session) {
+    private static final int BATCH_SIZE = 100;
     private static final String SELECT = "SELECT p.ord, p.state, p.content, p.appended, s.header, s.signature,"
             + " s.ciphertext, p.outcome, p.replaced_by FROM proposals p JOIN signed_proposals s ON s.ord = p.ord ";
     private static final String FIRST_APPEND = "CASE WHEN first_appended > 0 THEN first_appended ELSE appended END";
@@ -84,7 +90,45 @@ public record ProposalTable(SqlSession session) {
 
     /** Returns every proposal of a card, in arrival order. */
     public List<StoredProposal.Summary> ofCard(CardId card) {
-        return session.list(SUMMARY + "WHERE card = ? ORDER BY ord", ProposalTable::summary, card.value());
+        return session.list(
+                SUMMARY + "WHERE card = ? ORDER BY ord",
+                session.metered(card, ReadMeter.CHANGES, ProposalTable::summary),
+                card.value());
+    }
+
+    /** Works like {@link #uncommitted}, but reads neither the headers nor the content. */
+    public List<StoredProposal.Summary> uncommittedSummaries(CardId card) {
+        return session.list(
+                SUMMARY + "WHERE card = ? AND state <> 'committed' ORDER BY ord",
+                session.metered(card, ReadMeter.CHANGES, ProposalTable::summary),
+                card.value());
+    }
+
+    /** Streams the ids of a card's proposals, newest first. The stream must be consumed within the transaction. */
+    public Stream<ChangeId> newestFirst(CardId card) {
+        RowMapper<Map.Entry<Long, ChangeId>> mapper = session.metered(
+                card, ReadMeter.CHANGES, row -> Map.entry(row.getLong(1), new ChangeId(row.getString(2))));
+        return KeysetStream.<Map.Entry<Long, ChangeId>>of(
+                        BATCH_SIZE,
+                        last -> session.list(
+                                "SELECT ord, change_id FROM proposals WHERE card = ? AND ord < ?"
+                                        + " ORDER BY ord DESC LIMIT ?",
+                                mapper,
+                                card.value(),
+                                last.map(Map.Entry::getKey).orElse(Long.MAX_VALUE),
+                                BATCH_SIZE))
+                .map(Map.Entry::getValue);
+    }
+
+    /** Works like {@link #appendTimes(CardId)} for the given distinct changes. */
+    public Map<ChangeId, Instant> appendTimesOf(List<ChangeId> changes) {
+        return session
+                .listIn(
+                        "SELECT change_id, appended FROM proposals WHERE appended > 0 AND change_id IN (%s)",
+                        row -> Map.entry(new ChangeId(row.getString(1)), Instant.ofEpochMilli(row.getLong(2))),
+                        changes.stream().map(ChangeId::hex).toList())
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /**

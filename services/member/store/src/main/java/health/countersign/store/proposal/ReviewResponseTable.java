@@ -1,6 +1,5 @@
 package health.countersign.store.proposal;
 
-import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.store.engine.JsonColumnCodec;
@@ -57,13 +56,11 @@ public record ReviewResponseTable(SqlSession session) {
                 change.hex());
     }
 
-    /** Returns the approvals and refusals that were read from the event log, for all changes of a card. */
-    public List<ReviewResponse> ofCard(CardId card) {
-        return session.list(
-                "SELECT a.event FROM answers a JOIN proposals p ON p.change_id = a.change_id WHERE p.card = ?"
-                        + " ORDER BY p.ord, a.organization",
-                row -> parse(row.getBytes(1)),
-                card.value());
+    /** Works like {@link #of(ChangeId)} for many distinct changes. */
+    public List<ReviewResponse> ofAll(List<ChangeId> changes) {
+        return session.listIn(
+                "SELECT event FROM answers WHERE change_id IN (%s) ORDER BY change_id, organization",
+                row -> parse(row.getBytes(1)), changes.stream().map(ChangeId::hex).toList());
     }
 
     /** Returns this organization's own approval or refusal of a change. */

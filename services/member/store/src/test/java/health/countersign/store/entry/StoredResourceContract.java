@@ -86,7 +86,8 @@ public abstract class StoredResourceContract extends MatchIndexContract {
         assertThat(find("2")).map(CurrentResourceVersion::card).contains(CARD);
         assertThat(find("3")).map(CurrentResourceVersion::card).contains(SECOND);
         assertThat(find(uuid)).map(CurrentResourceVersion::card).contains(CARD);
-        List<CurrentResourceVersion> second = database.read(session -> new ResourceRepository(session).ofCard(SECOND));
+        List<CurrentResourceVersion> second =
+                database.read(session -> new CardResourceStreams(session).all(SECOND).toList());
         assertThat(second)
                 .hasSize(3)
                 .extracting(CurrentResourceVersion::name)
@@ -96,6 +97,40 @@ public abstract class StoredResourceContract extends MatchIndexContract {
                 .allSatisfy(resource -> assertThat(find(resource.name()))
                         .map(CurrentResourceVersion::id)
                         .contains(resource.id()));
+    }
+
+    @Test
+    void readsOneCardInBatchesAndAtAnEarlierPosition() {
+        run(session -> {
+            new CommittedEntry(1, CARD, "b", SELF, 1, "cough").put(session);
+            new CommittedEntry(2, CARD, "a", SELF, 2, "fever").put(session);
+            new CommittedEntry(3, SECOND, "c", SELF, 3, "cough").put(session);
+            new CommittedEntry(4, CARD, "b", OTHER, 4, "cough").put(session);
+        });
+        Criterion code = Criterion.of("Condition", "code", "cough,cough").orElseThrow();
+        List<GlobalIndexKeyBuilder.Range> ranges =
+                CardIndexKeyBuilder.of(CARD.value(), "Condition", code).orElseThrow();
+
+        run(session -> {
+            CardResourceStreams streams = new CardResourceStreams(session);
+            assertThat(streams.ofType(CARD, "Condition").map(CurrentResourceVersion::id))
+                    .containsExactly("a", "b");
+            assertThat(streams.inRanges(CARD, "Condition", ranges).map(CurrentResourceVersion::id))
+                    .containsExactly("b");
+            assertThat(streams.withBodies(CARD, Long.MIN_VALUE).map(each -> new String(each.body().array(), UTF_8)))
+                    .satisfiesExactly(a -> assertThat(a).contains("fever"), b -> assertThat(b).contains("cough"));
+            CurrentEntryPager pager = new CurrentEntryPager(session, CARD);
+            List<EntryTable.EntryKey> keys = pager.keys().toList();
+            assertThat(pager.page(Section.MEDICAL, Optional.of(keys.getFirst()), 5))
+                    .extracting(EntryTable.EntryVersion::change)
+                    .containsExactly(change(4));
+            assertThat(pager.versionAt(keys.getLast(), 3).map(EntryTable.EntryVersion::change))
+                    .contains(change(1));
+            assertThat(pager.versionAt(keys.getFirst(), 1)).isEmpty();
+            assertThat(List.of(pager.hasMoreThan(1), pager.hasMoreThan(2))).containsExactly(true, false);
+            assertThat(new RevisedEntryFinder(session).bodies(CARD, List.of("a", "b")))
+                    .hasSize(2);
+        });
     }
 
     @Test

@@ -1,0 +1,50 @@
+package health.countersign.member.report;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.rules.resource.FhirJsonCodec;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+
+/** Collects the current part of a {@link CardDocument}. An array can span parts, but its elements are never split. */
+final class JsonPartWriter {
+    private ByteArrayOutputStream part = new ByteArrayOutputStream();
+    private Consumer<JsonNode> observer = element -> {};
+    private int maxBytes;
+    private boolean followsElement;
+
+    /** Passes every array element to an observer. */
+    void observe(Consumer<JsonNode> elementObserver) {
+        observer = elementObserver;
+    }
+
+    void beginPart(int partBytes) {
+        maxBytes = partBytes;
+    }
+
+    /** Writes JSON text, such as the beginning or the end of an array. */
+    void text(String json) {
+        part.writeBytes(json.getBytes(StandardCharsets.UTF_8));
+        followsElement = false;
+    }
+
+    /** Writes the next element of the open array. */
+    void element(JsonNode element) {
+        if (followsElement) {
+            part.write(',');
+        }
+        part.writeBytes(FhirJsonCodec.bytes(element));
+        followsElement = true;
+        observer.accept(element);
+    }
+
+    boolean isFull() {
+        return part.size() >= maxBytes;
+    }
+
+    byte[] endPart() {
+        byte[] json = part.toByteArray();
+        part = new ByteArrayOutputStream();
+        return json;
+    }
+}
