@@ -3,6 +3,7 @@ package health.countersign.chart.reading;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,10 +18,10 @@ public final class BrandNames {
             .toList();
     private static final Map<String, String> PRODUCTS =
             ALL.stream().filter(Brand::isSameProduct).collect(Collectors.toMap(Brand::name, Brand::generic));
-    /** The longest name comes first, so that "toprol xl" is not read as "toprol". */
-    private static final Pattern PRODUCT_NAME = Pattern.compile(PRODUCTS.keySet().stream()
-            .sorted(Comparator.comparingInt(String::length).reversed())
-            .collect(Collectors.joining("|", "(?<![^ ])(?:", ")(?![^ ])")));
+    private static final Map<String, String> GENERICS =
+            ALL.stream().collect(Collectors.toMap(Brand::name, Brand::generic));
+    private static final Pattern PRODUCT_NAME = anyOf(PRODUCTS.keySet(), " ", "[^ ]");
+    private static final Pattern BRAND_NAME = anyOf(GENERICS.keySet(), "[ -]", "[\\p{L}\\d]");
 
     private static final Pattern HYPHEN_IN_NAME = Pattern.compile("(?<=[a-z])-(?=[a-z])");
 
@@ -48,6 +49,21 @@ public final class BrandNames {
                 .matcher(HYPHEN_IN_NAME.matcher(name).replaceAll(" "))
                 .replaceAll(brand -> PRODUCTS.get(brand.group()));
         return String.join(" ", Texts.distinct(generic.split(" ", -1)));
+    }
+
+    /** Replaces every brand in a name with its substances, whatever its route and release form. */
+    static String toSubstances(String name) {
+        return BRAND_NAME
+                .matcher(name)
+                .replaceAll(brand -> "/ " + GENERICS.get(brand.group().replace('-', ' ')) + " /");
+    }
+
+    /** The longest name comes first, so that "toprol xl" is not read as "toprol". */
+    private static Pattern anyOf(Set<String> names, String space, String wordCharacter) {
+        return Pattern.compile(names.stream()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(name -> name.replace(" ", space))
+                .collect(Collectors.joining("|", "(?<!" + wordCharacter + ")(?:", ")(?!" + wordCharacter + ")")));
     }
 
     private static Stream<Brand> parse(String line) {

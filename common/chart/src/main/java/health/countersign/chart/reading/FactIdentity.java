@@ -156,9 +156,7 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
                 concat(List.of(text(concept, "text")), texts(codings, coding -> text(coding, "display"))).stream()
                         .map(FactIdentity::normalize)
                         .filter(meaningfulIn(concept))
-                        .flatMap(name -> isMedication
-                                ? Stream.concat(Stream.of(drugName(name), name), IngredientParser.parse(name).stream())
-                                : Stream.of(name))
+                        .flatMap(name -> isMedication ? allDrugNames(name) : Stream.of(name))
                         .toList();
         // A code without a system is the only name that some senders give.
         List<String> bare = names.isEmpty() && codes.isEmpty()
@@ -182,6 +180,15 @@ public record FactIdentity(List<String> codes, List<String> names, String qualif
         return SPACES.matcher(NOISE.matcher(name.toLowerCase(Locale.ROOT)).replaceAll(""))
                 .replaceAll(" ")
                 .strip();
+    }
+
+    /** Returns the name of a drug with and without its strength, its generic name, its brand and its ingredients. */
+    private static Stream<String> allDrugNames(String name) {
+        return Stream.of(
+                        List.of(drugName(name), name, BrandNames.toGeneric(drugName(name))),
+                        IngredientParser.parse(name),
+                        IngredientParser.parse(BrandNames.toSubstances(name)))
+                .flatMap(List::stream);
     }
 
     private static String drugName(String name) {

@@ -95,8 +95,10 @@ record NameResolver(SubstanceTable table, Map<String, List<Ingredient>> rxNormNa
             scan.unknown().addAll(unexplained);
         }
         if (found.isEmpty()) {
-            VAGUE_NAME.matcher(join(" ", part.words())).results().forEach(vague -> scan.unknown()
-                    .add(Spelling.keyOf(vague.group())));
+            VAGUE_NAME
+                    .matcher(join(" ", part.words()))
+                    .results()
+                    .forEach(vague -> scan.unknown().add(Spelling.keyOf(vague.group())));
         }
         List<Ingredient> withoutSalts = found.stream()
                 .filter(each -> each.kind() != Ingredient.Kind.MINERAL)

@@ -11,7 +11,8 @@ final class ProductVariants {
     private static final String UNIT = "[.,]\\d| ?(?:m?g|gm|grams?|ml|times|hours?|hrs?|h)\\b| ?x(?! ?\\d)";
 
     private static final List<Variant> VARIANTS = List.of(
-            new Variant("(acetaminophen|apap|tylenol|fiorinal|fioricet)[ (-]{0,2}" + NUMBER_SIGN + "[1-4]\\b", "codeine"),
+            new Variant(
+                    "(acetaminophen|apap|tylenol|fiorinal|fioricet)[ (-]{0,2}" + NUMBER_SIGN + "[1-4]\\b", "codeine"),
             new Variant("(tylenol|fiorinal|fioricet)[ -]?(?:[34]|2(?! ?(?:tab|cap)))\\b(?!" + UNIT + ")", "codeine"),
             new Variant("(novolog|humalog|aspart|lispro)\\b(?=.{0,40}\\b(?:70.30|75.25|50.50|mix)\\b)", "protamine"),
             new Variant("(advair)\\b(?=.{0,20}\\b(?:100|250|500)(?: ?mcg)?[/-]50(?!\\d))", "diskus"),

@@ -32,8 +32,7 @@ record RrfFile(Path path, int columns) {
     }
 
     private String describe(String problem) {
-        return "the RxNorm file " + path + " " + problem
-                + ". Install RxNorm's Current Prescribable Content with 'countersign install-rxnorm'";
+        return "the RxNorm file " + path.getFileName() + " " + problem;
     }
 
     /** {@code readLine} would hold a file without line breaks in memory. */

@@ -36,6 +36,18 @@ public final class SubstanceCatalog {
      * @throws IllegalArgumentException if a file is missing, unreadable, malformed or too large. The message names it.
      */
     public static SubstanceCatalog withRxNorm(Path directory) {
+        try {
+            return readRxNorm(directory);
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(
+                    "cannot load RxNorm from " + directory + ": " + invalid.getMessage()
+                            + ". Install RxNorm's Current Prescribable Content with 'countersign install-rxnorm'",
+                    invalid);
+        }
+    }
+
+    /** Reads RxNorm as {@link #withRxNorm} does, but its errors name only the file, for the installer's own message. */
+    static SubstanceCatalog readRxNorm(Path directory) {
         RxNormReader.Content content = RxNormReader.read(directory, BUILT_IN::classifyIngredient);
         return new SubstanceCatalog(new NameResolver(BUILT_IN.resolver.table(), content.byName()), content.byCode());
     }

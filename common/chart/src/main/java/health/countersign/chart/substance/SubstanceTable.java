@@ -66,7 +66,8 @@ final class SubstanceTable {
         SubstanceTable table = new SubstanceTable();
         NameResolver resolver = new NameResolver(table, Map.of());
         for (BrandNames.Brand brand : BrandNames.all()) {
-            table.put(brand.name(), resolver.resolve(brand.generic()).substance().ingredients());
+            table.put(
+                    brand.name(), resolver.resolve(brand.generic()).substance().ingredients());
         }
         table.list("excipients").forEach(table::addExcipient);
         return table;

@@ -32,9 +32,7 @@ class SubstanceCatalogTest {
         assertThat(brands)
                 .filteredOn(brand -> !resolve(brand.generic()).isRecognized()
                         || !resolve(brand.name()).isRecognized()
-                        || !resolve(brand.name())
-                                .ingredients()
-                                .containsAll(drugsOf(resolve(brand.generic()))))
+                        || !resolve(brand.name()).ingredients().containsAll(drugsOf(resolve(brand.generic()))))
                 .isEmpty();
     }
 

@@ -101,7 +101,9 @@ class LocalServiceFactoryTest {
         OrganizationSettingsWriter first = organizations.get(0);
         assertThat(services.memberSettings(first).fhir().rxnormDirectory()).isEmpty();
 
-        Files.createDirectories(directory.resolve("data/rxnorm/rrf"));
+        Path folder = Files.createDirectories(directory.resolve("data/rxnorm/rrf"));
+        Files.createFile(folder.resolve("RXNCONSO.RRF"));
+        Files.createFile(folder.resolve("RXNREL.RRF"));
 
         assertThat(services.memberSettings(first).fhir().rxnormDirectory()).contains(directory.resolve("data/rxnorm"));
     }

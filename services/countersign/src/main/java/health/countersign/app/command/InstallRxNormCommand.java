@@ -8,8 +8,8 @@ import health.countersign.app.console.ExitCode;
 import health.countersign.chart.substance.RxNormInstaller;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -80,9 +80,17 @@ public final class InstallRxNormCommand extends ConsoleCommand {
         if (!archive.matches("https?://.*")) {
             return Files.newInputStream(Path.of(archive));
         }
-        URLConnection connection = URI.create(archive).toURL().openConnection();
+        // The JDK applies the proxy and the authorities that CountersignMain has installed.
+        HttpURLConnection connection =
+                (HttpURLConnection) URI.create(archive).toURL().openConnection();
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);
+        // The JDK does not follow a redirect between HTTP and HTTPS.
+        if (connection.getResponseCode() / 100 == 3) {
+            String location = connection.getHeaderField("Location");
+            connection.disconnect();
+            throw CommandFailure.usage(archive + " redirects to " + location + ". Use that URL if you trust it");
+        }
         return connection.getInputStream();
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import health.countersign.app.console.ExitCode;
 import health.countersign.chart.reading.CodedName;
+import health.countersign.chart.substance.RxNormInstaller;
 import health.countersign.chart.substance.Substance;
 import health.countersign.chart.substance.SubstanceCatalog;
 import java.io.ByteArrayOutputStream;
@@ -56,11 +57,18 @@ class InstallRxNormCommandTest {
             exchange.getResponseBody().write(archive);
             exchange.close();
         });
+        server.createContext("/moved.zip", exchange -> {
+            exchange.getResponseHeaders()
+                    .set("Location", "https://127.0.0.1:" + server.getAddress().getPort() + "/current.zip");
+            exchange.sendResponseHeaders(301, -1);
+            exchange.close();
+        });
         server.start();
         try {
             String base = "http://127.0.0.1:" + server.getAddress().getPort();
 
             run(base + "/other.zip --into @drugs").is(ExitCode.UNREACHABLE, "cannot install");
+            run(base + "/moved.zip --into @drugs").is(ExitCode.USAGE, "redirects to https://");
             run(base + "/current.zip --into @drugs").is(ExitCode.OK, "fhir.rxnorm-directory");
         } finally {
             server.stop(0);
@@ -78,12 +86,29 @@ class InstallRxNormCommandTest {
         run("@good.zip --into @drugs").ok();
 
         run("@malformed.zip --into @drugs").is(ExitCode.USAGE, "3 columns instead of 16");
+        run("@malformed.zip --into @drugs").is(ExitCode.USAGE, "malformed.zip: the RxNorm file RXNREL.RRF");
         run("@cut.zip --into @drugs").is(ExitCode.UNREACHABLE, "cannot install");
         run("@page.zip --into @drugs").is(ExitCode.USAGE, "rrf/RXNCONSO.RRF");
         run("@good.zip --into @drugs --dir @data").is(ExitCode.USAGE, "cannot be used together");
 
         assertKnowsBrand("drugs");
         assertThat(directory.resolve("drugs").toFile().list()).containsExactly("rrf");
+    }
+
+    @Test
+    void recoversFromInterruptedInstall() throws IOException {
+        Path drugs = directory.resolve("drugs");
+        for (String folder : List.of("rrf", ".rxnorm-unpacking1/rrf")) {
+            Files.writeString(Files.createDirectories(drugs.resolve(folder)).resolve("RXNCONSO.RRF"), "1|ENG|");
+        }
+        Files.write(directory.resolve("good.zip"), archive(RELATIONS));
+        assertThat(RxNormInstaller.isInstalled(drugs)).isFalse();
+
+        run("@good.zip --into @drugs").ok();
+
+        assertThat(RxNormInstaller.isInstalled(drugs)).isTrue();
+        assertKnowsBrand("drugs");
+        assertThat(drugs.toFile().list()).containsExactly("rrf");
     }
 
     private CommandResult run(String arguments) {

@@ -107,6 +107,23 @@ class RepeatedFactTest {
     }
 
     @Test
+    void drugIsRecognizedUnderItsBrandAndItsGenericName() {
+        send(
+                A,
+                labeled("R", drug("MedicationStatement", "Zoloft 50 mg")),
+                labeled("R", drug("MedicationStatement", "Aripiprazole 10 mg")),
+                labeled("R", drug("MedicationStatement", "Suboxone 8-2 mg film")),
+                labeled("R", drug("MedicationStatement", "Oxycodone-APAP 5-325 mg")));
+
+        assertThat(levels(
+                        drug("MedicationStatement", "Sertraline 100 mg"),
+                        drug("MedicationStatement", "Abilify 5 mg"),
+                        drug("MedicationStatement", "Buprenorphine 8 mg"),
+                        drug("MedicationStatement", "Tylenol 325 mg")))
+                .containsExactly("R", "R", "R", "");
+    }
+
+    @Test
     void drugIsRecognizedInAnyDoseFormAndCombination() {
         send(
                 A,

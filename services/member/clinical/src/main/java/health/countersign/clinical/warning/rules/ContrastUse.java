@@ -55,7 +55,8 @@ record ContrastUse(String medium, boolean isStated) {
         boolean isMri = has(MRI, names);
         boolean isUltrasound = has(ULTRASOUND, names);
         boolean mayBeIodinated = isCt || hasAngiography || (namesContrast && has(X_RAY, names));
-        boolean isIodinated = (hasAngiography || namesContrast) && (isCt || (!isMri && (hasAngiography || !isUltrasound)));
+        boolean isIodinated =
+                (hasAngiography || namesContrast) && (isCt || (!isMri && (hasAngiography || !isUltrasound)));
         boolean isGadolinium = isMri && (namesContrast || has(MR_ANGIOGRAPHY, names) || (hasAngiography && !isCt));
         boolean isMicrospheres = isUltrasound && namesContrast && !isMri && !isIodinated;
         return Stream.of(

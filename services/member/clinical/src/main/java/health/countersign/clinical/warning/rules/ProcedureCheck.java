@@ -20,8 +20,7 @@ final class ProcedureCheck<T> {
             + "|xr|fluoro\\w*|us|ultraso\\w+|injection|infusion|block|sedation|challenge|stimulation)\\b");
 
     /** The catalog knows these words, but the name of a procedure does not mean a drug by them. */
-    private static final Pattern NON_DRUG_WORDS =
-            Pattern.compile("\\b(contrast|kontrastmittel|dye|thyroid|sulfur)\\b");
+    private static final Pattern NON_DRUG_WORDS = Pattern.compile("\\b(contrast|kontrastmittel|dye|thyroid|sulfur)\\b");
 
     private final Supplier<AllergyCheck<T>> loader;
     private final SubstanceCatalog catalog;

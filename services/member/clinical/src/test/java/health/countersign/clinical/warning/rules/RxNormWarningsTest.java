@@ -1,19 +1,17 @@
 package health.countersign.clinical.warning.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.chart.substance.SubstanceCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RxNormReaderTest {
+class RxNormWarningsTest {
     @TempDir
     Path directory;
 
@@ -49,40 +47,6 @@ class RxNormReaderTest {
         WarningFixture fixture = new WarningFixture(record, SubstanceCatalog.withRxNorm(directory));
 
         assertThat(WarningFixture.describe(fixture.check(draft))).isEqualTo(expected);
-    }
-
-    @Test
-    void namesMissingFile() throws IOException {
-        Files.delete(directory.resolve("RXNREL.RRF"));
-
-        assertRejected("RXNREL.RRF does not exist");
-    }
-
-    @Test
-    void namesMalformedLine() throws IOException {
-        Files.writeString(directory.resolve("RXNCONSO.RRF"), concept(1, "IN", "amoxicillin") + "2|ENG|");
-
-        assertRejected("2 columns instead of 18 in line 2");
-    }
-
-    @Test
-    void rejectsFileWithoutLineBreaks() throws IOException {
-        Files.writeString(directory.resolve("RXNCONSO.RRF"), "x".repeat(100_000));
-
-        assertRejected("characters in line 1");
-    }
-
-    @Test
-    void rejectsEmptyFile() throws IOException {
-        Files.writeString(directory.resolve("RXNREL.RRF"), "");
-
-        assertRejected("has no ingredient relation");
-    }
-
-    private void assertRejected(String message) {
-        assertThatThrownBy(() -> SubstanceCatalog.withRxNorm(directory))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(message);
     }
 
     private static String concept(int id, String type, String name) {
