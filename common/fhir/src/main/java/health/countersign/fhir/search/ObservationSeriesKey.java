@@ -47,7 +47,6 @@ public final class ObservationSeriesKey {
             "focus",
             "bodySite",
             "specimen",
-            "contained",
             "dataAbsentReason",
             "valueCodeableConcept",
             "valueString",
@@ -115,6 +114,7 @@ public final class ObservationSeriesKey {
                 .add(end.offset())
                 .add(Duration.between(start.instant(), end.instant()).toMillis())
                 .add(observation.path("meta").path("security").toString())
+                .add(has(observation, "specimen") ? observation.path("contained").toString() : "")
                 .add(withoutNumbers(observation));
         // A component without a code is known by its id.
         many(observation, "component")

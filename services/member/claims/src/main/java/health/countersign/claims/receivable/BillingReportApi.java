@@ -85,7 +85,7 @@ public record BillingReportApi(LocalMember self, StoreExecutor store, AccessAudi
         LocalDate today = LocalDate.ofInstant(caller.requestTime(), ZoneOffset.UTC);
         Cancellation cancellation = Cancellation.of(context);
         Function<Optional<CardId>, Future<PagedReport.Page<CardId>>> pages =
-                after -> store.read(cancellation, session -> {
+                after -> PagedReport.read(context, store, cancellation, session -> {
                             BillingReport report =
                                     new BillingReport(self, new CardReadPolicy(caller).entries(session), today);
                             return patient.map(id -> ReportPage.of(

@@ -6,6 +6,9 @@ import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.api.StreamedResponse;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.restapi.JsonResponseBuilder;
+import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.platform.http.Cancellation;
+import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -31,6 +34,15 @@ public record PagedReport<P>(String name, List<String> columns, Function<Optiona
     public static boolean wantsCsv(RoutingContext context) {
         return RequestParameterParser.matching(context, "format", "json or csv", "json|csv")
                 .equals(Optional.of("csv"));
+    }
+
+    /**
+     * Reads one page for a request. A file may already have begun, so its pages wait for a large card instead of being
+     * refused.
+     */
+    public static <T> Future<T> read(
+            RoutingContext context, StoreExecutor store, Cancellation cancellation, Function<SqlSession, T> page) {
+        return wantsCsv(context) ? store.readWithoutRefusal(cancellation, page) : store.read(cancellation, page);
     }
 
     /** Sends the page or the file that a request asks for. The functions convert between positions and cursors. */

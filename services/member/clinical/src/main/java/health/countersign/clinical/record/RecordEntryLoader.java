@@ -13,9 +13,11 @@ import health.countersign.member.access.EntryAuthorFinder;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -31,7 +33,11 @@ public final class RecordEntryLoader {
     private final FhirResourceRenderer renderer;
     private final Map<String, List<RecordEntry<CurrentResourceVersion>>> byType = new HashMap<>();
     private final Map<String, Optional<JsonNode>> targets = new HashMap<>();
-    private final Map<CardId, EntryAuthorFinder> authorFinders = new HashMap<>();
+    private final Map<Map.Entry<CardId, String>, EntryAuthorFinder> authorFinders = new HashMap<>();
+
+    /** The ids of the loaded entries that have no author finder yet, by card. One query serves them all. */
+    private final Map<CardId, Set<String>> unattributed = new HashMap<>();
+
     private final Reconciler<CurrentResourceVersion> reconciler;
 
     /**
@@ -97,6 +103,7 @@ public final class RecordEntryLoader {
     RecordEntry<CurrentResourceVersion> toEntry(CurrentResourceVersion entry, ResourceRepository.Content content) {
         ReadingContext onCard = context.withResolver(
                 reference -> resolve(entry.card(), reference.path("reference").asText()));
+        unattributed.computeIfAbsent(entry.card(), any -> new HashSet<>()).add(entry.id());
         ChangeId change = content.change();
         OrganizationId author = content.author();
         return new RecordEntry<>(
@@ -110,8 +117,14 @@ public final class RecordEntryLoader {
     }
 
     private List<String> authorsOf(CurrentResourceVersion entry, ChangeId change, OrganizationId author) {
+        Map.Entry<CardId, String> key = Map.entry(entry.card(), entry.id());
+        if (!authorFinders.containsKey(key)) {
+            List<String> ids = List.copyOf(unattributed.remove(entry.card()));
+            EntryAuthorFinder finder = new EntryAuthorFinder(record.access(), entry.card(), ids);
+            ids.forEach(id -> authorFinders.put(Map.entry(entry.card(), id), finder));
+        }
         return authorFinders
-                .computeIfAbsent(entry.card(), card -> new EntryAuthorFinder(record.access(), card))
+                .get(key)
                 .authorsOf(entry.type(), entry.id(), change, author)
                 .stream()
                 .map(OrganizationId::value)

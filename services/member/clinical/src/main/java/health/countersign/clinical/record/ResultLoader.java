@@ -48,6 +48,7 @@ final class ResultLoader {
         ObservationSeriesIndex index = new ObservationSeriesIndex(record.resources().session());
         List<CardId> cards = record.cards().stream()
                 .filter(card -> record.access().allows(RecordEntryLoader.OBSERVATION, card))
+                .filter(record.access()::lists)
                 .toList();
         this.loader = loader;
         this.histories = cards.stream()

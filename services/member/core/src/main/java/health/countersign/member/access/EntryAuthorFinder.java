@@ -10,7 +10,6 @@ import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,30 +22,17 @@ public final class EntryAuthorFinder {
     private final CardId card;
     private final Map<String, List<SignedVersion>> versionsByEntry;
     private final Set<ChangeId> restricted;
-    private final Function<RevisedEntryFinder, Map<SignedVersion, Bytes>> bodyLoader;
+    private final List<String> ids;
 
     /** The bodies are read on first use, because only a caller with limited access needs them. */
     private Map<SignedVersion, Bytes> bodies;
 
-    /** Creates a finder for all entries of a card. */
-    public EntryAuthorFinder(ResourceAccessPolicy access, CardId card) {
-        this(access, card, revised -> revised.versions(card), revised -> revised.bodies(card));
-    }
-
     /** Creates a finder for the entries with the given distinct ids. Its cost does not grow with the card. */
     public EntryAuthorFinder(ResourceAccessPolicy access, CardId card, List<String> ids) {
-        this(access, card, revised -> revised.versions(card, ids), revised -> revised.bodies(card, ids));
-    }
-
-    private EntryAuthorFinder(
-            ResourceAccessPolicy access,
-            CardId card,
-            Function<RevisedEntryFinder, List<SignedVersion>> versionLoader,
-            Function<RevisedEntryFinder, Map<SignedVersion, Bytes>> bodyLoader) {
         this.access = access;
         this.card = card;
-        this.bodyLoader = bodyLoader;
-        this.versionsByEntry = versionLoader.apply(new RevisedEntryFinder(access.session())).stream()
+        this.ids = List.copyOf(ids);
+        this.versionsByEntry = new RevisedEntryFinder(access.session()).versions(card, ids).stream()
                 .collect(Collectors.groupingBy(each -> each.type() + "/" + each.id()));
         this.restricted = versionsByEntry.isEmpty() ? Set.of() : new RestrictedChangeTable(access.session()).of(card);
     }
@@ -75,7 +61,7 @@ public final class EntryAuthorFinder {
             return true;
         }
         if (bodies == null) {
-            bodies = bodyLoader.apply(new RevisedEntryFinder(access.session()));
+            bodies = new RevisedEntryFinder(access.session()).bodies(card, ids);
         }
         Bytes body = bodies.get(version);
         return body != null

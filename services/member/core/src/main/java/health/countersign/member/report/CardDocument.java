@@ -107,7 +107,7 @@ public final class CardDocument {
     }
 
     /**
-     * Renders the next part, as work on a large card.
+     * Renders the next part. That of a large card waits for its turn.
      *
      * @param access the caller's access at the time of this call
      * @throws health.countersign.platform.http.ProblemException if a restriction, a consent or an erasure has changed
@@ -115,7 +115,9 @@ public final class CardDocument {
      */
     public byte[] next(ResourceAccessPolicy access) {
         // This call can stop the read for a later repetition, so it must precede any change to this document.
-        access.session().meter().onLargeCard(point.card());
+        if (isLarge) {
+            access.session().meter().onLargeCard(point.card());
+        }
         point.requireSameAccess(access);
         return render(access, LARGE_PART_BYTES);
     }

@@ -1,6 +1,7 @@
 package health.countersign.member.report;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
@@ -13,6 +14,8 @@ import health.countersign.store.erased.ErasedCopyTable;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.LockedCardFinder;
+import health.countersign.store.ledger.RestrictedChangeTable;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -60,18 +63,22 @@ final class CardReadPoint {
                 .iterator();
         while (!isChanged && later.hasNext()) {
             lastChecked = Optional.of(later.next());
-            isChanged = changesAccess(lastChecked.get().evidence().header());
+            isChanged = changesAccess(access.session(), lastChecked.get().evidence().header());
         }
         if (isChanged) {
             throw Problems.unavailable("The access to the card changed while it was being sent. Read it again.");
         }
     }
 
-    private static boolean changesAccess(Header header) {
+    /** Returns whether a change writes a Consent, or adds a restriction to an entry or lifts one. */
+    private boolean changesAccess(SqlSession session, Header header) {
+        List<ChangeId> replaced = header.contentTouches().stream()
+                .flatMap(touch -> touch.base().stream())
+                .toList();
         return header.section() == Section.CONSENT
-                || (header.audience().isPresent()
-                        && header.contentTouches().stream()
-                                .anyMatch(touch -> touch.base().isPresent()));
+                || (!replaced.isEmpty()
+                        && (header.audience().isPresent()
+                                || !Collections.disjoint(new RestrictedChangeTable(session).of(card), replaced)));
     }
 
     private AccessState stateOf(ResourceAccessPolicy access) {

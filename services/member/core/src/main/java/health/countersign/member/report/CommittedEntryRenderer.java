@@ -84,6 +84,7 @@ final class CommittedEntryRenderer {
             while (hasMore && !writer.isFull()) {
                 List<EntryVersion> page = new CurrentEntryPager(access.session(), card).page(section, last, PAGE_SIZE);
                 writePage(access, page, writer);
+                page.forEach(entry -> writer.countExamined(entry.body().length()));
                 hasMore = page.size() == PAGE_SIZE;
                 last = hasMore ? Optional.of(page.getLast().key()) : last;
             }

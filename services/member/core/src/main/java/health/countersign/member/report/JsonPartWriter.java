@@ -11,6 +11,7 @@ final class JsonPartWriter {
     private ByteArrayOutputStream part = new ByteArrayOutputStream();
     private Consumer<JsonNode> observer = element -> {};
     private int maxBytes;
+    private long examinedBytes;
     private boolean followsElement;
 
     /** Passes every array element to an observer. */
@@ -20,6 +21,7 @@ final class JsonPartWriter {
 
     void beginPart(int partBytes) {
         maxBytes = partBytes;
+        examinedBytes = 0;
     }
 
     /** Writes JSON text, such as the beginning or the end of an array. */
@@ -38,8 +40,13 @@ final class JsonPartWriter {
         observer.accept(element);
     }
 
+    /** Counts content that was read for this part, so that a part also ends if the caller may see little of it. */
+    void countExamined(long bytes) {
+        examinedBytes += bytes;
+    }
+
     boolean isFull() {
-        return part.size() >= maxBytes;
+        return Math.max(part.size(), examinedBytes) >= maxBytes;
     }
 
     byte[] endPart() {

@@ -80,6 +80,7 @@ class CardDocumentTest extends RestrictionTestBase {
     @Test
     void stopsAfterARestrictionAConsentOrAnErasure() {
         assertStopsAfter(() -> write(A, RestrictionFixtures.labeled("R", observation(LAST, "secret"))));
+        assertStopsAfter(() -> write(A, RestrictionFixtures.labeled("N", observation(LAST, "shared again"))));
         assertStopsAfter(() -> write(A, InMemoryConsortium.consent("active", CLINIC)));
         assertStopsAfter(() -> {
             ProposalSubmitted erasure = MemberNode.decode(

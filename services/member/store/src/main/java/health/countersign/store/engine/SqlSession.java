@@ -347,6 +347,7 @@ public final class SqlSession implements AutoCloseable {
     }
 
     private void end() throws SQLException {
+        statements.discardQueued();
         repeated.end();
         connection.rollback();
         connection.setAutoCommit(true);

@@ -59,7 +59,6 @@ public final class ObservationSeries {
         private List<Row> page;
         private boolean isFull;
         private int position;
-        private int returned;
 
         RowIterator(List<Row> page, boolean isFull) {
             this.page = page;
@@ -82,7 +81,6 @@ public final class ObservationSeries {
             if (!hasNext()) {
                 throw new NoSuchElementException("the card has no further Observation");
             }
-            index.session().meter().onRows(card, "Observation", ++returned);
             return page.get(position++);
         }
     }

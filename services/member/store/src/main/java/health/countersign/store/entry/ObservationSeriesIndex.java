@@ -11,14 +11,19 @@ import health.countersign.store.entry.ResourceRepository.Content;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the Observations of a card by their {@link ObservationSeriesKey}, without reading the older ones. */
-public record ObservationSeriesIndex(SqlSession session) {
+/**
+ * Finds the Observations of a card by their {@link ObservationSeriesKey}, without reading the older ones. An instance
+ * serves one read, and reports the rows of all its queries together to the session's meter.
+ */
+public final class ObservationSeriesIndex {
     static final int PAGE_SIZE = 32;
 
     /** Sorts before every version, so that a page which starts below it has only smaller keys. */
@@ -30,6 +35,9 @@ public record ObservationSeriesIndex(SqlSession session) {
             + ", r.series, p.change_id, p.author, e.body FROM resources r CROSS JOIN entries e CROSS JOIN proposals p"
             + " WHERE e.ord = r.ord AND e.place = r.place AND p.ord = r.ord AND ";
     private static final String UNINDEXED = "r.type = 'Observation' AND r.series = ''";
+
+    private final SqlSession session;
+    private final Map<CardId, SqlSession.RowMapper<Row>> mappers = new HashMap<>();
 
     /**
      * One stored Observation.
@@ -47,6 +55,10 @@ public record ObservationSeriesIndex(SqlSession session) {
                     row.getString(9),
                     () -> new Content(change, entry.changed(), author, StoredBodyCodec.decode(body)));
         }
+    }
+
+    public ObservationSeriesIndex(SqlSession session) {
+        this.session = session;
     }
 
     /** Returns the series of a card. It takes at most one query for each series, however long the series is. */
@@ -74,7 +86,7 @@ public record ObservationSeriesIndex(SqlSession session) {
      * release has stored since this service started.
      */
     public List<Row> withoutSeries(CardId card) {
-        SqlSession.RowMapper<Row> mapper = session.metered(card, "Observation", Row::of);
+        SqlSession.RowMapper<Row> mapper = mapperOf(card);
         return Stream.of("r.series > '' AND r.series = '" + ObservationSeriesKey.NO_SERIES + "'", UNINDEXED)
                 .flatMap(condition ->
                         session.list(SELECT + "r.card = ? AND " + condition, mapper, card.value()).stream())
@@ -87,7 +99,7 @@ public record ObservationSeriesIndex(SqlSession session) {
                 .listByKey(
                         SELECT + "r.card = ? AND r.series > '' AND (r.series, r.ord, r.place) < (?, ?, ?)"
                                 + " ORDER BY r.series DESC, r.ord DESC, r.place DESC LIMIT " + PAGE_SIZE,
-                        Row::of,
+                        mapperOf(card),
                         card.value(),
                         key,
                         version.ord(),
@@ -95,6 +107,10 @@ public record ObservationSeriesIndex(SqlSession session) {
                 .stream()
                 .filter(row -> !row.key().equals(ObservationSeriesKey.NO_SERIES))
                 .toList();
+    }
+
+    private SqlSession.RowMapper<Row> mapperOf(CardId card) {
+        return mappers.computeIfAbsent(card, any -> session.metered(card, "Observation", Row::of));
     }
 
     /**

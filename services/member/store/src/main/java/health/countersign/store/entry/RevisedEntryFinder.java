@@ -15,13 +15,7 @@ import java.util.stream.Collectors;
 /** Finds the versions of those entries of a card that were written more than once. */
 public record RevisedEntryFinder(SqlSession session) {
     /** The subquery reads only an index, so an entry with a single version costs almost nothing. */
-    private static final String FROM =
-            " FROM (SELECT id, type FROM entries WHERE card = ? GROUP BY id, type HAVING count(*) > 1) revised"
-                    + " CROSS JOIN entries e CROSS JOIN proposals p CROSS JOIN changes c"
-                    + " WHERE e.card = ? AND e.id = revised.id AND e.type = revised.type AND p.ord = e.ord"
-                    + " AND c.change_id = p.change_id";
-
-    private static final String FROM_IDS = " FROM (SELECT card, id, type FROM entries WHERE card = ? AND id IN (%s)"
+    private static final String FROM = " FROM (SELECT card, id, type FROM entries WHERE card = ? AND id IN (%s)"
             + " GROUP BY card, id, type HAVING count(*) > 1) revised"
             + " CROSS JOIN entries e CROSS JOIN proposals p CROSS JOIN changes c"
             + " WHERE e.card = revised.card AND e.id = revised.id AND e.type = revised.type AND p.ord = e.ord"
@@ -30,39 +24,20 @@ public record RevisedEntryFinder(SqlSession session) {
     /** A committed version of an entry, and the member that signed it. */
     public record SignedVersion(String type, String id, ChangeId change, OrganizationId author) {}
 
-    /** Returns the committed versions in the order of the ledger. */
-    public List<SignedVersion> versions(CardId card) {
-        return session.list(
-                "SELECT e.type, e.id, p.change_id, p.author" + FROM + " ORDER BY c.seq, c.place",
-                RevisedEntryFinder::row,
-                card.value(),
-                card.value());
-    }
-
-    /** Returns the bodies of the committed versions. */
-    public Map<SignedVersion, Bytes> bodies(CardId card) {
-        return session.map(
-                "SELECT e.type, e.id, p.change_id, p.author, e.body" + FROM,
-                RevisedEntryFinder::row,
-                row -> StoredBodyCodec.decode(row.getBytes(5)),
-                card.value(),
-                card.value());
-    }
-
-    /** Works like {@link #versions(CardId)} for the entries with the given distinct ids. */
+    /** Returns the committed versions of the entries with the given distinct ids, in the order of the ledger. */
     public List<SignedVersion> versions(CardId card, List<String> ids) {
         return session.listIn(
-                "SELECT e.type, e.id, p.change_id, p.author" + FROM_IDS + " ORDER BY c.seq, c.place",
+                "SELECT e.type, e.id, p.change_id, p.author" + FROM + " ORDER BY c.seq, c.place",
                 RevisedEntryFinder::row,
                 ids,
                 card.value());
     }
 
-    /** Works like {@link #bodies(CardId)} for the entries with the given distinct ids. */
+    /** Returns the bodies of the {@link #versions}. */
     public Map<SignedVersion, Bytes> bodies(CardId card, List<String> ids) {
         return session
                 .listIn(
-                        "SELECT e.type, e.id, p.change_id, p.author, e.body" + FROM_IDS,
+                        "SELECT e.type, e.id, p.change_id, p.author, e.body" + FROM,
                         row -> Map.entry(row(row), StoredBodyCodec.decode(row.getBytes(5))),
                         ids,
                         card.value())

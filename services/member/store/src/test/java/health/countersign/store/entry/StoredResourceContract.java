@@ -16,6 +16,8 @@ import health.countersign.fhir.value.Identifier;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
+import java.util.concurrent.atomic.AtomicInteger;
+import health.countersign.store.engine.ReadMeter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -242,6 +244,15 @@ public abstract class StoredResourceContract extends MatchIndexContract {
             List<ObservationSeries> all = new ObservationSeriesIndex(session).seriesOf(CARD);
 
             assertThat(all).hasSize(41);
+            AtomicInteger metered = new AtomicInteger();
+            ReadMeter meter = new ReadMeter() {
+                @Override
+                public void onRows(CardId card, String kind, int rows) {
+                    metered.set(rows);
+                }
+            };
+            session.withMeter(meter, any -> new ObservationSeriesIndex(session).seriesOf(CARD));
+            assertThat(metered).hasValueBetween(41, pulses + 40);
             ObservationSeries series = all.stream()
                     .filter(each -> each.newestFirst().count() > 1)
                     .findFirst()

@@ -98,7 +98,7 @@ public record AuthorizationReportApi(LocalMember self, StoreExecutor store, Acce
         return new PagedReport<>(
                 NAME,
                 AuthorizationReport.COLUMNS,
-                after -> store.read(cancellation, session -> {
+                after -> PagedReport.read(context, store, cancellation, session -> {
                             ResourceAccessPolicy access = new CardReadPolicy(caller).entries(session);
                             AuthorizationPager pager =
                                     new AuthorizationPager(new AuthorizationReport(self, access), query, after, limit);
