@@ -60,8 +60,9 @@ public final class CurrentResultFinder<T> {
         }
         for (ResultHistory<T> history : histories) {
             Cursor cursor = new Cursor(history);
-            cursor.next.ifPresent(newest -> tests.computeIfAbsent(
-                            reconciler.testOf(newest), any -> new TestResults(organisms)).open(cursor, newest));
+            cursor.next.ifPresent(
+                    newest -> tests.computeIfAbsent(reconciler.testOf(newest), any -> new TestResults(organisms))
+                            .open(cursor, newest));
         }
         return tests.values().stream()
                 .flatMap(TestResults::readUntilOutdated)
@@ -95,7 +96,8 @@ public final class CurrentResultFinder<T> {
          * @param unread the time of the next result
          */
         Stream<RecordEntry<T>> around(RecordedTime time, RecordedTime unread) {
-            Optional<Instant> exact = time.instant().filter(any -> unread.instant().isPresent());
+            Optional<Instant> exact =
+                    time.instant().filter(any -> unread.instant().isPresent());
             Instant first = exact.orElseGet(() -> startOfDay(time).minus(MAX_OFFSET));
             Instant last = exact.orElseGet(() -> startOfDay(time).plus(MAX_OFFSET.plusDays(1)));
             return unread.instant().orElseGet(() -> startOfDay(unread)).isBefore(first)
@@ -155,7 +157,10 @@ public final class CurrentResultFinder<T> {
         private boolean readMore(int count) {
             Map<List<String>, LatestResultSelector<T>> bySubject =
                     reconciler
-                            .bySubject(reconciler.newestFirst(results.values().stream().sorted(order)), organisms)
+                            .bySubject(
+                                    reconciler.newestFirst(
+                                            results.values().stream().sorted(order)),
+                                    organisms)
                             .stream()
                             .collect(Collectors.toMap(all -> all.getFirst().subject(), LatestResultSelector::new));
             List<RecordedTime> times = bySubject.values().stream()

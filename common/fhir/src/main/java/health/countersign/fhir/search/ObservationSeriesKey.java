@@ -114,7 +114,10 @@ public final class ObservationSeriesKey {
                 .add(end.offset())
                 .add(Duration.between(start.instant(), end.instant()).toMillis())
                 .add(observation.path("meta").path("security").toString())
-                .add(has(observation, "specimen") ? observation.path("contained").toString() : "")
+                .add(
+                        has(observation, "specimen")
+                                ? observation.path("contained").toString()
+                                : "")
                 .add(withoutNumbers(observation));
         // A component without a code is known by its id.
         many(observation, "component")

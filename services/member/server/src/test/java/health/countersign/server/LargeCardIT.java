@@ -37,17 +37,21 @@ class LargeCardIT extends MemberApiTestBase {
         card = open(ICU_PATIENT);
         for (int from = 0; from < OBSERVATIONS; from += PER_BUNDLE) {
             JsonObject[] entries = IntStream.range(from, from + PER_BUNDLE)
-                    .mapToObj(number -> observation("o" + number, ICU_PATIENT)
-                            .put("code", JsonObject.of("text", "test " + number)))
+                    .mapToObj(number ->
+                            observation("o" + number, ICU_PATIENT).put("code", JsonObject.of("text", "test " + number)))
                     .map(MemberApiTestBase::entry)
                     .toArray(JsonObject[]::new);
             expect(200, post(HOSPITAL, "/fhir", bundle("batch", entries)));
         }
         JsonObject document = JsonObject.of(
-                "resourceType", "DocumentReference",
-                "status", "current",
-                "subject", reference("Patient/" + ICU_PATIENT),
-                "content", List.of(Map.of("attachment", Map.of("contentType", "application/pdf", "data", DATA))));
+                "resourceType",
+                "DocumentReference",
+                "status",
+                "current",
+                "subject",
+                reference("Patient/" + ICU_PATIENT),
+                "content",
+                List.of(Map.of("attachment", Map.of("contentType", "application/pdf", "data", DATA))));
         expect(201, post(HOSPITAL, "/fhir/DocumentReference", document));
         until(() -> read(HOSPITAL, "/fhir/Patient/" + ICU_PATIENT + "/$everything?_count=0")
                         .getInteger("total")

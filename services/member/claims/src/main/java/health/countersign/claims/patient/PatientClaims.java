@@ -86,9 +86,8 @@ public record PatientClaims(
             List<CurrentResourceVersion> entries,
             BiFunction<BillingEntryLoader, List<JsonNode>, List<JsonNode>> filter) {
         ResourceRepository resources = new ResourceRepository(access.session());
-        List<CurrentResourceVersion> stored = entries.stream()
-                .filter(entry -> !isConcealed(access, entry))
-                .toList();
+        List<CurrentResourceVersion> stored =
+                entries.stream().filter(entry -> !isConcealed(access, entry)).toList();
         BillingEntryLoader loader = new BillingEntryLoader(
                 epoch, resources, stored, (entry, version) -> access.isVisible(AuthoredEntry.of(entry, version)));
         Map<String, CurrentResourceVersion> claims = new HashMap<>();

@@ -50,7 +50,10 @@ record ChangedAccountFinder(Epoch epoch, SqlSession session, StaleReceivableTabl
             }
             found.entries().add(entry);
             if (changed.contains(entry.version())) {
-                found.newKeys().put(entry.version(), AccountIndexTable.hashes(keys.get().offered()));
+                found.newKeys()
+                        .put(
+                                entry.version(),
+                                AccountIndexTable.hashes(keys.get().offered()));
             }
             List<Long> next = AccountIndexTable.hashes(keys.get().sought()).stream()
                     .filter(sought::add)

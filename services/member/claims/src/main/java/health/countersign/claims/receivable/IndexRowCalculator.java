@@ -43,9 +43,10 @@ record IndexRowCalculator(BillingReport report, StaleReceivableTable.Mark mark) 
     private boolean joinsAccounts(CardId card) {
         return report.access().lock(card).isPresent()
                 || new LookupKeyIndex(report.access().session(), card)
-                                .find("Claim", Set.of(LookupKeys.AUTHORIZATION_REQUEST)).stream()
-                        .flatMap(claim -> FhirJsonCodec.tryRead(claim.body().array()).stream())
-                        .anyMatch(AuthorizationResources::isRequest);
+                        .find("Claim", Set.of(LookupKeys.AUTHORIZATION_REQUEST)).stream()
+                                .flatMap(claim ->
+                                        FhirJsonCodec.tryRead(claim.body().array()).stream())
+                                .anyMatch(AuthorizationResources::isRequest);
     }
 
     private IndexRows ofChangedAccounts(Set<CardId> cards, ChangedAccountFinder.ChangedAccounts changed) {
@@ -74,6 +75,7 @@ record IndexRowCalculator(BillingReport report, StaleReceivableTable.Mark mark) 
         return loader.loaded()
                 .collect(Collectors.toMap(
                         tree -> loader.origin(tree).entry().version(),
-                        tree -> AccountIndexTable.hashes(loader.accountKeys(tree).offered())));
+                        tree -> AccountIndexTable.hashes(
+                                loader.accountKeys(tree).offered())));
     }
 }

@@ -110,8 +110,9 @@ class BillingReportTest extends ClaimTestBase {
                 entry("Claim", "c2", insurer(SECOND), TOTAL, number)));
         write(INSURER, PAID);
 
-        List<JsonNode> accounts =
-                query(SECOND, report -> BillingTestBase.accountsOf(report, card).valueStream().toList());
+        List<JsonNode> accounts = query(
+                SECOND,
+                report -> BillingTestBase.accountsOf(report, card).valueStream().toList());
 
         assertThat(accounts).singleElement().satisfies(account -> {
             assertThat(account.path("claims").findValuesAsText("entry")).containsExactly("c2");

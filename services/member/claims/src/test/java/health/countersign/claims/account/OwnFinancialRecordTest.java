@@ -168,9 +168,9 @@ class OwnFinancialRecordTest extends BillingTestBase {
                 organization,
                 report -> new CardResourceStreams(report.access().session())
                         .all(card)
-                                .filter(report.access()::allows)
-                                .map(CurrentResourceVersion::id)
-                                .toList());
+                        .filter(report.access()::allows)
+                        .map(CurrentResourceVersion::id)
+                        .toList());
     }
 
     private JsonNode claimOnCard(String organization) {

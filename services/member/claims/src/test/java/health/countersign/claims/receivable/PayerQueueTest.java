@@ -44,7 +44,8 @@ class PayerQueueTest extends ClaimTestBase {
         assertThat(queue()).singleElement().asString().contains("\"lists\":[\"open\",\"unanswered\"");
 
         write(INSURER, payment("r1", 7, 40));
-        JsonNode claim = query(report -> BillingTestBase.accountsOf(report, card)).get(0).at("/claims/0");
+        JsonNode claim =
+                query(report -> BillingTestBase.accountsOf(report, card)).get(0).at("/claims/0");
         assertThat(queue()).hasSize(1);
         assertThat(claim.path("undecidedRest").decimalValue()).isEqualByComparingTo("60");
         assertThat(claim.at("/decisions/0/lines"))

@@ -123,10 +123,7 @@ public final class RecordEntryLoader {
             EntryAuthorFinder finder = new EntryAuthorFinder(record.access(), entry.card(), ids);
             ids.forEach(id -> authorFinders.put(Map.entry(entry.card(), id), finder));
         }
-        return authorFinders
-                .get(key)
-                .authorsOf(entry.type(), entry.id(), change, author)
-                .stream()
+        return authorFinders.get(key).authorsOf(entry.type(), entry.id(), change, author).stream()
                 .map(OrganizationId::value)
                 .toList();
     }

@@ -45,7 +45,8 @@ final class ResultLoader {
     }
 
     ResultLoader(MedicalRecordReader record, RecordEntryLoader loader) {
-        ObservationSeriesIndex index = new ObservationSeriesIndex(record.resources().session());
+        ObservationSeriesIndex index =
+                new ObservationSeriesIndex(record.resources().session());
         List<CardId> cards = record.cards().stream()
                 .filter(card -> record.access().allows(RecordEntryLoader.OBSERVATION, card))
                 .filter(record.access()::lists)

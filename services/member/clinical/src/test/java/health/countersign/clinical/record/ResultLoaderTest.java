@@ -71,8 +71,7 @@ class ResultLoaderTest extends InMemoryConsortiumTestBase {
         Content.Entry retracted = InMemoryConsortium.observation("new", "entered-in-error");
 
         consortium.proposeAndCommit(
-                AUTHOR,
-                InMemoryConsortium.change(card, Map.of(retracted.name(), Optional.of(base)), retracted));
+                AUTHOR, InMemoryConsortium.change(card, Map.of(retracted.name(), Optional.of(base)), retracted));
 
         assertThat(latest(READ)).containsExactly("old");
     }
@@ -99,7 +98,8 @@ class ResultLoaderTest extends InMemoryConsortiumTestBase {
         String tsh = "'code':{'text':'TSH'},'valueQuantity':{'value':2}";
         write(result("o1", 60, tsh), result("o2", 120, tsh), result("o3", 180, tsh));
 
-        List<? extends ClinicalWarning<?>> warnings = read(READ, checker -> checker.check(List.of(ORDER)).getFirst());
+        List<? extends ClinicalWarning<?>> warnings =
+                read(READ, checker -> checker.check(List.of(ORDER)).getFirst());
 
         assertThat(warnings)
                 .singleElement()
@@ -118,21 +118,19 @@ class ResultLoaderTest extends InMemoryConsortiumTestBase {
     }
 
     private List<String> unrestrictedReasons() {
-        return hospital.read(session ->
-                new WarningService(hospital.self())
-                                .openUnrestricted(access(session, READ), card, false)
-                                .check(List.of(ORDER))
-                                .getFirst()
-                                .stream()
-                                .map(ClinicalWarning::reason)
-                                .toList());
+        return hospital.read(session -> new WarningService(hospital.self())
+                .openUnrestricted(access(session, READ), card, false).check(List.of(ORDER)).getFirst().stream()
+                        .map(ClinicalWarning::reason)
+                        .toList());
     }
 
     private List<String> latest(String scope) {
-        return read(scope, checker -> checker.reconciler().results().stream()
-                .flatMap(series -> series.latest().stream())
-                .map(line -> line.members().getFirst().entry().item().id())
-                .toList());
+        return read(
+                scope,
+                checker -> checker.reconciler().results().stream()
+                        .flatMap(series -> series.latest().stream())
+                        .map(line -> line.members().getFirst().entry().item().id())
+                        .toList());
     }
 
     private <T> T read(String scope, Function<RecordChecker, T> work) {

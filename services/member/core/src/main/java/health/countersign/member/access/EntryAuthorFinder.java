@@ -32,8 +32,8 @@ public final class EntryAuthorFinder {
         this.access = access;
         this.card = card;
         this.ids = List.copyOf(ids);
-        this.versionsByEntry = new RevisedEntryFinder(access.session()).versions(card, ids).stream()
-                .collect(Collectors.groupingBy(each -> each.type() + "/" + each.id()));
+        this.versionsByEntry = new RevisedEntryFinder(access.session())
+                .versions(card, ids).stream().collect(Collectors.groupingBy(each -> each.type() + "/" + each.id()));
         this.restricted = versionsByEntry.isEmpty() ? Set.of() : new RestrictedChangeTable(access.session()).of(card);
     }
 

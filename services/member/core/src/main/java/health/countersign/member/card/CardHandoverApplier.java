@@ -54,11 +54,11 @@ public record CardHandoverApplier(LocalMember self, SqlSession session, Instant 
         if (handover.parties().contains(self.id())) {
             new CommittedChangeTable(session)
                     .stream(card)
-                    .map(earlier -> earlier.evidence().proposal())
-                    .filter(earlier -> handover.history()
-                            || HistoryGrantTable.isAlwaysShared(
-                                    earlier.header().section()))
-                    .forEach(new CommittedContentApplier(self, session, now)::requestIfMissing);
+                            .map(earlier -> earlier.evidence().proposal())
+                            .filter(earlier -> handover.history()
+                                    || HistoryGrantTable.isAlwaysShared(
+                                            earlier.header().section()))
+                            .forEach(new CommittedContentApplier(self, session, now)::requestIfMissing);
             Stream.of(Cause.NO_LONGER_PARTY, Cause.READER_ONLY, Cause.NO_LONGER_READER)
                     .forEach(cause -> partial.remove(card, cause));
             if (handover.history()) {

@@ -38,7 +38,6 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
     /** The sections whose changes do not affect the parties, links or locks of a card. */
     private static final Set<Section> ACCOUNT_SECTIONS = Set.of(Section.MEDICAL, Section.BILLING, Section.INSURANCE);
 
-
     /**
      * Makes the entries of a committed change the card's current versions. An entry is skipped if a later change has
      * already replaced it.

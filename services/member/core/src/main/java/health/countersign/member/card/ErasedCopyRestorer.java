@@ -34,9 +34,9 @@ public record ErasedCopyRestorer(LocalMember self, SqlSession session, Instant n
             PeerHistoryAccessPolicy access = new PeerHistoryAccessPolicy(self, session, header.card());
             new CommittedChangeTable(session)
                     .stream(header.card())
-                    .map(earlier -> earlier.evidence().proposal())
-                    .filter(earlier -> !self.isErased(session, earlier.header()))
-                    .forEach(earlier -> restore(earlier, access));
+                            .map(earlier -> earlier.evidence().proposal())
+                            .filter(earlier -> !self.isErased(session, earlier.header()))
+                            .forEach(earlier -> restore(earlier, access));
         }
     }
 

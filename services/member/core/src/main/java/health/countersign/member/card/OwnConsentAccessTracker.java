@@ -52,8 +52,8 @@ public record OwnConsentAccessTracker(LocalMember self, SqlSession session, Inst
             partial.add(card, Cause.READER_ONLY);
             new CommittedChangeTable(session)
                     .stream(card)
-                    .forEach(earlier -> new CommittedContentApplier(self, session, now)
-                            .requestIfMissing(earlier.evidence().proposal()));
+                            .forEach(earlier -> new CommittedContentApplier(self, session, now)
+                                    .requestIfMissing(earlier.evidence().proposal()));
         } else if (!named) {
             // Request the content from other members. The patient has allowed this organization to read the card, but
             // the change's author did not know that yet, and left this organization off the change's list of readers.

@@ -40,8 +40,8 @@ public record ErasureApplier(LocalMember self, SqlSession session) {
     private Stream<Parties> formerParties(CardId card) {
         return new CommittedChangeTable(session)
                 .stream(card)
-                .map(change -> change.evidence().header().parties())
-                .distinct();
+                        .map(change -> change.evidence().header().parties())
+                        .distinct();
     }
 
     /**

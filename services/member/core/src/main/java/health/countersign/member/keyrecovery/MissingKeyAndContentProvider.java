@@ -121,10 +121,10 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
     private Predicate<Proposal> heldAsParty(KeyRequest request) {
         Set<KeyId> used = new CommittedChangeTable(session)
                 .stream(request.card())
-                .map(change -> change.evidence().header())
-                .filter(header -> header.section() == request.section() && wasParty(request.reader(), header))
-                .map(header -> header.content().key())
-                .collect(Collectors.toSet());
+                        .map(change -> change.evidence().header())
+                        .filter(header -> header.section() == request.section() && wasParty(request.reader(), header))
+                        .map(header -> header.content().key())
+                        .collect(Collectors.toSet());
         return keyChange -> hadSectionKey(request.reader(), keyChange.header())
                 && used.contains(keyChange.header().content().key());
     }

@@ -51,10 +51,10 @@ public record LinkedCardPartyChangePropagator(LocalMember self, SqlSession sessi
     private boolean hasPartyWithoutHistory(CardId card) {
         return new CommittedChangeTable(session)
                 .stream(card)
-                .flatMap(change -> change.evidence().header().handover().stream())
-                .reduce((earlier, later) -> later)
-                .filter(last -> !last.history())
-                .isPresent();
+                        .flatMap(change -> change.evidence().header().handover().stream())
+                        .reduce((earlier, later) -> later)
+                        .filter(last -> !last.history())
+                        .isPresent();
     }
 
     private SortedSet<OrganizationId> parties(CardId card) {

@@ -83,8 +83,8 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
      */
     static boolean reportSize(ResourceAccessPolicy access, CardId card) {
         SqlSession session = access.session();
-        boolean isLarge = access.lists(card)
-                && new CurrentEntryPager(session, card).hasMoreThan(ReadMeter.MAX_ORDINARY_ENTRIES);
+        boolean isLarge =
+                access.lists(card) && new CurrentEntryPager(session, card).hasMoreThan(ReadMeter.MAX_ORDINARY_ENTRIES);
         if (isLarge) {
             session.meter().onLargeCard(card);
         }

@@ -63,7 +63,8 @@ final class CardReadPoint {
                 .iterator();
         while (!isChanged && later.hasNext()) {
             lastChecked = Optional.of(later.next());
-            isChanged = changesAccess(access.session(), lastChecked.get().evidence().header());
+            isChanged =
+                    changesAccess(access.session(), lastChecked.get().evidence().header());
         }
         if (isChanged) {
             throw Problems.unavailable("The access to the card changed while it was being sent. Read it again.");

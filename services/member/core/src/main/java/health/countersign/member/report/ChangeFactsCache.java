@@ -42,8 +42,11 @@ final class ChangeFactsCache {
     Map<ChangeId, ChangeFacts> of(SqlSession session, List<EntryVersion> entries) {
         Map<ChangeId, ChangeFacts> found = new HashMap<>();
         List<ChangeId> unknown = new ArrayList<>();
-        entries.stream().map(EntryVersion::change).distinct().forEach(change -> Optional.ofNullable(cache.get(change))
-                .ifPresentOrElse(facts -> found.put(change, facts), () -> unknown.add(change)));
+        entries.stream()
+                .map(EntryVersion::change)
+                .distinct()
+                .forEach(change -> Optional.ofNullable(cache.get(change))
+                        .ifPresentOrElse(facts -> found.put(change, facts), () -> unknown.add(change)));
         found.putAll(load(session, unknown));
         cache.putAll(found);
         return found;

@@ -124,8 +124,9 @@ final class CommittedEntryRenderer {
         node.put("type", entry.type()).put("id", entry.id());
         node.put("version", entry.change().hex());
         ProposalStatusRenderer.putTime(node, change.time());
-        change.receipt().ifPresent(receipt -> node.put("author", receipt.author().value())
-                .set("receipt", ProposalStatusRenderer.receipt(receipt.position())));
+        change.receipt()
+                .ifPresent(receipt -> node.put("author", receipt.author().value())
+                        .set("receipt", ProposalStatusRenderer.receipt(receipt.position())));
         if (levels.containsKey(entry.change())) {
             node.put("restricted", levels.get(entry.change()));
         }

@@ -26,8 +26,7 @@ class EntryIndexTest extends InMemoryConsortiumTestBase {
     void commitClaims() {
         card = consortium.openCard();
         consortium.proposeAndCommit(
-                "hospital-a",
-                change(card, entry("Claim", "c1", PATIENT), entry("Claim", "c2-0123456789ab", PATIENT)));
+                "hospital-a", change(card, entry("Claim", "c1", PATIENT), entry("Claim", "c2-0123456789ab", PATIENT)));
     }
 
     @Test

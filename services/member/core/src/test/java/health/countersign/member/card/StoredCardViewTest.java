@@ -114,8 +114,7 @@ class StoredCardViewTest extends InMemoryConsortiumTestBase {
                 assertThat(claims(needs, view -> view.entries("Claim", keys)))
                         .as(key)
                         .hasSizeGreaterThan(1)
-                        .isEqualTo(
-                                claims(needs, view -> view.entries("Claim").filter(entry -> entry.hasAnyKey(keys))));
+                        .isEqualTo(claims(needs, view -> view.entries("Claim").filter(entry -> entry.hasAnyKey(keys))));
             }
         }
     }

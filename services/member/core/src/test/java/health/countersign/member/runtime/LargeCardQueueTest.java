@@ -63,8 +63,8 @@ class LargeCardQueueTest {
         assertBusy(queue.acquireOrRefuse(busy, Cancellation.NEVER));
         assertThat(log.list)
                 .singleElement()
-                .satisfies(event ->
-                        assertThat(event.getKeyValuePairs().toString()).contains(busy.value()));
+                .satisfies(
+                        event -> assertThat(event.getKeyValuePairs().toString()).contains(busy.value()));
         assertThat(queue.acquireOrRefuse(other, Cancellation.NEVER)).isNotDone();
         assertThat(queue.acquire(busy, Cancellation.NEVER)).isNotDone();
     }
@@ -96,11 +96,9 @@ class LargeCardQueueTest {
     }
 
     private static void assertBusy(CompletableFuture<Void> turn) {
-        assertThatThrownBy(() -> turn.getNow(null))
-                .cause()
-                .isInstanceOfSatisfying(ProblemException.class, refusal -> {
-                    assertThat(refusal.problem().code()).isEqualTo("card-busy");
-                    assertThat(refusal.problem().retryable()).isTrue();
-                });
+        assertThatThrownBy(() -> turn.getNow(null)).cause().isInstanceOfSatisfying(ProblemException.class, refusal -> {
+            assertThat(refusal.problem().code()).isEqualTo("card-busy");
+            assertThat(refusal.problem().retryable()).isTrue();
+        });
     }
 }

@@ -76,8 +76,8 @@ final class ExportPlanner {
     /** Stores the job's cards and then its plan. Fails with 404 if the job or its Group has been deleted. */
     Future<Void> run() {
         return store.check(this::prepare)
-                .compose(v -> SequentialFutures.repeat(
-                        () -> store.readWithoutRefusal(Cancellation.NEVER, this::nextCards)
+                .compose(v ->
+                        SequentialFutures.repeat(() -> store.readWithoutRefusal(Cancellation.NEVER, this::nextCards)
                                 .compose(this::complete)))
                 .compose(v -> store.read(this::directories))
                 .compose(this::save)

@@ -51,10 +51,10 @@ record IncludedResourceFinder(
                 .anyMatch(target -> matches.contains(target.version()));
         Stream<CurrentResourceVersion> ofSameCards = cards.stream()
                 .flatMap(card -> ResourceSearch.requireWithinLimit(new CardResourceStreams(resources.session())
-                        .ofType(card, include.source())
-                        .filter(refers.and(access::allows))
-                        .limit(ResourceSearch.MAX_RESOURCES + 1L)
-                        .toList())
+                                .ofType(card, include.source())
+                                .filter(refers.and(access::allows))
+                                .limit(ResourceSearch.MAX_RESOURCES + 1L)
+                                .toList())
                         .stream());
         return Stream.concat(ofSameCards, ofOtherCards.filter(refers)).toList();
     }

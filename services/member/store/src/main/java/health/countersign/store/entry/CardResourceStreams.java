@@ -121,9 +121,13 @@ public record CardResourceStreams(SqlSession session) {
     /** Returns the resources of a type that have the given distinct FHIR ids, in any order. */
     public Stream<CurrentResourceVersion> named(String type, Stream<String> names) {
         return names.gather(Gatherers.windowFixed(BATCH_SIZE))
-                .flatMap(batch -> session
-                        .listIn(SELECT + " FROM resources r WHERE r.name IN (%s)", CurrentResourceVersion::row, batch)
-                        .stream())
+                .flatMap(
+                        batch -> session
+                                .listIn(
+                                        SELECT + " FROM resources r WHERE r.name IN (%s)",
+                                        CurrentResourceVersion::row,
+                                        batch)
+                                .stream())
                 .filter(resource -> resource.type().equals(type));
     }
 }

@@ -74,7 +74,8 @@ public final class ObservationSeriesIndex {
                             row -> ObservationSeriesKey.seriesOf(row.key()), LinkedHashMap::new, Collectors.toList()));
             for (var series : bySeries.entrySet()) {
                 below = series.getKey();
-                boolean mayContinue = isFull && below.equals(bySeries.lastEntry().getKey());
+                boolean mayContinue =
+                        isFull && below.equals(bySeries.lastEntry().getKey());
                 all.add(new ObservationSeries(this, series.getValue(), mayContinue));
             }
         }
@@ -124,8 +125,8 @@ public final class ObservationSeriesIndex {
                 "UPDATE resources SET series = ? WHERE ord = ? AND place = ?",
                 batch.stream()
                         .map(row -> new Object[] {
-                            ObservationSeriesKey.of(
-                                    FhirIdAndSearchIndex.read(row.content().get().body())),
+                            ObservationSeriesKey.of(FhirIdAndSearchIndex.read(
+                                    row.content().get().body())),
                             row.entry().version().ord(),
                             row.entry().version().place()
                         })

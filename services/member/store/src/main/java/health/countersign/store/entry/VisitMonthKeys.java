@@ -29,7 +29,9 @@ public final class VisitMonthKeys {
     static Set<String> of(JsonNode visit) {
         try {
             LocalDate start = day(visit.at("/period/start").asText());
-            LocalDate end = visit.path("period").has("end") ? day(visit.at("/period/end").asText()) : start;
+            LocalDate end = visit.path("period").has("end")
+                    ? day(visit.at("/period/end").asText())
+                    : start;
             return ONGOING.contains(visit.path("status").asText())
                             || end.isBefore(start)
                             || end.isAfter(start.plusYears(1))

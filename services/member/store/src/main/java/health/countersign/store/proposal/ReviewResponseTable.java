@@ -60,7 +60,8 @@ public record ReviewResponseTable(SqlSession session) {
     public List<ReviewResponse> ofAll(List<ChangeId> changes) {
         return session.listIn(
                 "SELECT event FROM answers WHERE change_id IN (%s) ORDER BY change_id, organization",
-                row -> parse(row.getBytes(1)), changes.stream().map(ChangeId::hex).toList());
+                row -> parse(row.getBytes(1)),
+                changes.stream().map(ChangeId::hex).toList());
     }
 
     /** Returns this organization's own approval or refusal of a change. */

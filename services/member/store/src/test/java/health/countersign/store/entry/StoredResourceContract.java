@@ -14,13 +14,13 @@ import health.countersign.fhir.search.SearchParameter;
 import health.countersign.fhir.search.SearchParameterRegistry;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.store.content.Content;
+import health.countersign.store.engine.ReadMeter;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
-import java.util.concurrent.atomic.AtomicInteger;
-import health.countersign.store.engine.ReadMeter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.io.IOUtils;
@@ -88,8 +88,8 @@ public abstract class StoredResourceContract extends MatchIndexContract {
         assertThat(find("2")).map(CurrentResourceVersion::card).contains(CARD);
         assertThat(find("3")).map(CurrentResourceVersion::card).contains(SECOND);
         assertThat(find(uuid)).map(CurrentResourceVersion::card).contains(CARD);
-        List<CurrentResourceVersion> second =
-                database.read(session -> new CardResourceStreams(session).all(SECOND).toList());
+        List<CurrentResourceVersion> second = database.read(
+                session -> new CardResourceStreams(session).all(SECOND).toList());
         assertThat(second)
                 .hasSize(3)
                 .extracting(CurrentResourceVersion::name)
@@ -119,8 +119,11 @@ public abstract class StoredResourceContract extends MatchIndexContract {
                     .containsExactly("a", "b");
             assertThat(streams.inRanges(CARD, "Condition", ranges).map(CurrentResourceVersion::id))
                     .containsExactly("b");
-            assertThat(streams.withBodies(CARD, Long.MIN_VALUE).map(each -> new String(each.body().array(), UTF_8)))
-                    .satisfiesExactly(a -> assertThat(a).contains("fever"), b -> assertThat(b).contains("cough"));
+            assertThat(streams.withBodies(CARD, Long.MIN_VALUE)
+                            .map(each -> new String(each.body().array(), UTF_8)))
+                    .satisfiesExactly(
+                            a -> assertThat(a).contains("fever"),
+                            b -> assertThat(b).contains("cough"));
             CurrentEntryPager pager = new CurrentEntryPager(session, CARD);
             List<EntryTable.EntryKey> keys = pager.keys().toList();
             assertThat(pager.page(Section.MEDICAL, Optional.of(keys.getFirst()), 5))
@@ -257,7 +260,8 @@ public abstract class StoredResourceContract extends MatchIndexContract {
                     .filter(each -> each.newestFirst().count() > 1)
                     .findFirst()
                     .orElseThrow();
-            assertThat(series.newestFirst().map(row -> Integer.valueOf(row.entry().id())))
+            assertThat(series.newestFirst()
+                            .map(row -> Integer.valueOf(row.entry().id())))
                     .isEqualTo(IntStream.rangeClosed(1, pulses).boxed().toList().reversed());
             assertThat(series.between(NOON.plusSeconds(2), NOON.plusSeconds(3))
                             .map(row -> row.entry().id()))

@@ -276,25 +276,22 @@ final class AllergyCheck<T> {
 
     private Finding describe(Item<T> order, Match<T> match) {
         Item<T> allergy = match.allergy().item();
-        String relation =
-                switch (match.relation()) {
-                    case SAME_CODE -> " has the same code as a recorded allergen.";
-                    case SAME_NAME -> " has the same name as a recorded allergen.";
-                    case SAME_INGREDIENT -> " contains " + match.shared() + ", to which an allergy is recorded.";
-                    case CLASS_MEMBER -> " belongs to the " + match.shared() + ", to which an allergy is recorded.";
-                    case SAME_CLASS -> " and a recorded allergen both belong to the " + match.shared() + ".";
-                    case RELATED_SUBSTANCE ->
-                        " contains " + match.shared() + ", which is a form of the same drug as a recorded allergen.";
-                    case RELATED_CLASS ->
-                        " and a recorded allergen are both among the " + match.shared() + ". " + match.note();
-                };
-        String verb =
-                switch (match.relation()) {
-                    case SAME_CLASS -> " is in the same class";
-                    case RELATED_SUBSTANCE -> " is a related drug";
-                    case RELATED_CLASS -> " is in a related class";
-                    default -> " matches";
-                };
+        String relation = switch (match.relation()) {
+            case SAME_CODE -> " has the same code as a recorded allergen.";
+            case SAME_NAME -> " has the same name as a recorded allergen.";
+            case SAME_INGREDIENT -> " contains " + match.shared() + ", to which an allergy is recorded.";
+            case CLASS_MEMBER -> " belongs to the " + match.shared() + ", to which an allergy is recorded.";
+            case SAME_CLASS -> " and a recorded allergen both belong to the " + match.shared() + ".";
+            case RELATED_SUBSTANCE ->
+                " contains " + match.shared() + ", which is a form of the same drug as a recorded allergen.";
+            case RELATED_CLASS -> " and a recorded allergen are both among the " + match.shared() + ". " + match.note();
+        };
+        String verb = switch (match.relation()) {
+            case SAME_CLASS -> " is in the same class";
+            case RELATED_SUBSTANCE -> " is a related drug";
+            case RELATED_CLASS -> " is in a related class";
+            default -> " matches";
+        };
         return new Finding(
                 WarningKind.ALLERGY,
                 match.level(),

@@ -142,7 +142,9 @@ public final class WarningEvaluator<T> {
             ProcedureCheck<T> procedures = new ProcedureCheck<>(() -> allergyCheck(List.of()), substances);
             orders.forEach(order -> collector.accept(
                     order,
-                    concat(procedures.check(order), check.check(order, true).stream().toList())));
+                    concat(
+                            procedures.check(order),
+                            check.check(order, true).stream().toList())));
         }
         checkLatestMeasurements(collector);
         return warnings;
