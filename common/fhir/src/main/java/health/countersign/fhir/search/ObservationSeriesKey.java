@@ -85,8 +85,8 @@ public final class ObservationSeriesKey {
     private ObservationSeriesKey() {}
 
     /**
-     * Returns the key of an Observation. It is {@link #NO_SERIES} if the day is unknown, or if the Observation qualifies
-     * or is qualified by another one, as with an organism and its susceptibilities.
+     * Returns the key of an Observation. It is {@link #NO_SERIES} if the day is unknown, or if the Observation
+     * qualifies or is qualified by another one, as with an organism and its susceptibilities.
      */
     public static String of(JsonNode observation) {
         List<String> effective = observation

@@ -13,7 +13,7 @@ import health.countersign.store.engine.KeyCipher;
 import health.countersign.store.engine.KeyColumn;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StorePart;
-import health.countersign.store.entry.StoredResourceContract;
+import health.countersign.store.entry.ObservationSeriesContract;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import java.io.ByteArrayOutputStream;
@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Contract tests for the encryption of the secret keys in a store. */
-public abstract class KeyEncryptionContract extends StoredResourceContract {
+public abstract class KeyEncryptionContract extends ObservationSeriesContract {
     private final KeyCipher cipher = new KeyCipher(Optional.of(Bytes.random(32)));
     private final CardId keyedCard = CardId.random();
     private final SectionKeySet keys = new SectionKeySet(Bytes.random(32), Bytes.random(32));

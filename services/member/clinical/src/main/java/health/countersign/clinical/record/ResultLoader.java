@@ -74,7 +74,7 @@ final class ResultLoader {
                 .toList();
     }
 
-    /** Adds the members and origins of the results that are in no series, because they can name each other's organism. */
+    /** Adds the members and origins of the results that are in no series, to find the organisms. */
     private List<RecordEntry<CurrentResourceVersion>> withLinkedResults() {
         List<RecordEntry<CurrentResourceVersion>> all = new ArrayList<>(unsorted);
         Set<CurrentResourceVersion.Version> known = new HashSet<>();
