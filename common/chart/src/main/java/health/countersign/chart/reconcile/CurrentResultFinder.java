@@ -2,19 +2,21 @@ package health.countersign.chart.reconcile;
 
 import health.countersign.chart.reading.Alerts;
 import health.countersign.chart.reading.ClinicalTime;
-import health.countersign.chart.reading.RecordedTime;
 import health.countersign.fhir.value.ResourceStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,9 +30,6 @@ import java.util.stream.Stream;
  * @param <T> the caller's type of entry
  */
 public final class CurrentResultFinder<T> {
-    /** The UTC offset by which a recorded day can begin earlier or end later than in UTC. */
-    private static final Duration MAX_OFFSET = Duration.ofHours(18);
-
     private final Reconciler<T> reconciler;
     private final Comparator<RecordEntry<T>> order;
 
@@ -70,14 +69,11 @@ public final class CurrentResultFinder<T> {
                 .toList();
     }
 
-    private static Instant startOfDay(RecordedTime time) {
-        return LocalDate.parse(time.day()).atStartOfDay(ZoneOffset.UTC).toInstant();
-    }
-
     /** The position in one history. */
     private final class Cursor {
         private final ResultHistory<T> history;
         private final Iterator<RecordEntry<T>> rest;
+        private final Set<String> compared = new HashSet<>();
         private Optional<RecordEntry<T>> next;
 
         Cursor(ResultHistory<T> history) {
@@ -91,18 +87,33 @@ public final class CurrentResultFinder<T> {
         }
 
         /**
-         * Returns the results that can be copies or corrections of a result.
+         * Returns the results that can be copies or corrections of a result, unless they were returned before.
          *
-         * @param unread the time of the next result
+         * @param unread the next result
          */
-        Stream<RecordEntry<T>> around(RecordedTime time, RecordedTime unread) {
-            Optional<Instant> exact =
-                    time.instant().filter(any -> unread.instant().isPresent());
-            Instant first = exact.orElseGet(() -> startOfDay(time).minus(MAX_OFFSET));
-            Instant last = exact.orElseGet(() -> startOfDay(time).plus(MAX_OFFSET.plusDays(1)));
-            return unread.instant().orElseGet(() -> startOfDay(unread)).isBefore(first)
-                    ? Stream.empty()
-                    : history.between(first, last);
+        Stream<RecordEntry<T>> around(Measurement<T> result, Measurement<T> unread) {
+            if (!compared.add(result.entry().name())) {
+                return Stream.empty();
+            }
+            LocalDate day = LocalDate.parse(result.time().day());
+            if (unread.time().instant().isEmpty()) {
+                Instant start = day.atStartOfDay(ZoneOffset.UTC).toInstant();
+                return unread.time().day().compareTo(result.time().day()) < 0
+                        ? Stream.empty()
+                        : history.between(start, start);
+            }
+            OffsetDateTime newest = OffsetDateTime.parse(ClinicalTime.dateOf(unread.resource()));
+            Optional<Instant> exact = result.time().instant();
+            Instant first = exact.orElse(day.atStartOfDay().toInstant(newest.getOffset()));
+            if (newest.toInstant().isBefore(first)) {
+                return Stream.empty();
+            }
+            // A monitor's reading at midnight counts as having no time. It joins only the newest equal one of its day.
+            return exact.isPresent()
+                    ? history.between(first, first)
+                    : history.between(first, first.plus(Duration.ofDays(1)))
+                            .filter(other -> result.hasValueOf(other) && result.isCopyOf(reconciler.measure(other, "")))
+                            .limit(1);
         }
     }
 
@@ -163,12 +174,11 @@ public final class CurrentResultFinder<T> {
                                     organisms)
                             .stream()
                             .collect(Collectors.toMap(all -> all.getFirst().subject(), LatestResultSelector::new));
-            List<RecordedTime> times = bySubject.values().stream()
+            List<Measurement<T>> decisive = bySubject.values().stream()
                     .flatMap(subject -> Stream.concat(subject.latest().stream(), subject.corrected().stream()))
                     .flatMap(result -> result.entries().stream())
-                    .map(copy -> copy.time(ClinicalTime.dateOf(copy.resource())))
-                    .filter(RecordedTime::hasDay)
-                    .distinct()
+                    .map(copy -> reconciler.measure(copy, organisms.of(copy)))
+                    .filter(copy -> copy.time().hasDay())
                     .toList();
             boolean hasGrown = false;
             for (Cursor cursor : cursors) {
@@ -178,15 +188,15 @@ public final class CurrentResultFinder<T> {
                     read(cursor, count);
                     hasGrown = true;
                 } else {
-                    hasGrown |= readAround(cursor, times, next.time());
+                    hasGrown |= readAround(cursor, decisive, next);
                 }
             }
             return hasGrown;
         }
 
-        private boolean readAround(Cursor cursor, List<RecordedTime> times, RecordedTime unread) {
+        private boolean readAround(Cursor cursor, List<Measurement<T>> decisive, Measurement<T> unread) {
             int before = results.size();
-            times.forEach(time -> cursor.around(time, unread).forEach(this::add));
+            decisive.forEach(result -> cursor.around(result, unread).forEach(this::add));
             return results.size() > before;
         }
     }

@@ -52,12 +52,7 @@ final class Measurement<T> {
         Set<Measurement<T>> copies = new HashSet<>();
         Groups.by(dated, each -> daysWithoutTime.contains(each.time.day()) ? each.time.day() : each.slot()).stream()
                 .filter(all -> all.size() > 1)
-                .flatMap(all ->
-                        Groups.by(
-                                all,
-                                each -> TestIdentity.valueKey(
-                                        each.resource(), each.entry().context()))
-                                .stream())
+                .flatMap(all -> Groups.by(all, each -> valueKey(each.entry())).stream())
                 .forEach(alike -> absorb(alike, copies));
         List<Measurement<T>> joined =
                 results.stream().filter(each -> !copies.contains(each)).toList();
@@ -89,7 +84,16 @@ final class Measurement<T> {
                                                 .add(copy))));
     }
 
-    private boolean isCopyOf(Measurement<T> result) {
+    boolean hasValueOf(RecordEntry<T> other) {
+        return valueKey(entry()).equals(valueKey(other));
+    }
+
+    private static String valueKey(RecordEntry<?> entry) {
+        return TestIdentity.valueKey(entry.resource(), entry.context());
+    }
+
+    /** Returns whether this result can be a copy of another one that has the same value and time. */
+    boolean isCopyOf(Measurement<T> result) {
         return separation.equals(result.separation)
                 && distinct(specimen.key(), result.specimen.key()).size() < 2
                 && distinct(FactIdentity.normalize(organism), FactIdentity.normalize(result.organism))

@@ -101,6 +101,17 @@ class CurrentResultFinderTest {
     }
 
     @Test
+    void readingAtMidnightDoesNotLoadItsWholeDay() {
+        List<RecordEntry<Integer>> all =
+                record(2_000, number -> minutesAgo(number, "Pulse", "'valueInteger':" + (number + 1) / 2 % 7));
+
+        List<RecordEntry<Integer>> found = find(all);
+
+        assertThat(found).hasSizeLessThan(10);
+        assertThat(latestOf(found)).isEqualTo(latestOf(all));
+    }
+
+    @Test
     void readsPastResultsThatAreDatedInTheFuture() {
         List<RecordEntry<Integer>> all =
                 record(500, number -> minutesAgo((number - 5) * 3_000, "Pulse", "'valueInteger':" + number));
