@@ -96,15 +96,17 @@ public final class ObservationSeriesIndex {
 
     /** Returns up to {@link #PAGE_SIZE} Observations of any series below a position, in descending order. */
     List<Row> page(CardId card, String key, Version version) {
+        // With the limit as a parameter, PostgreSQL's generic plan follows the index instead of sorting the card.
         return session
                 .listByKey(
                         SELECT + "r.card = ? AND r.series > '' AND (r.series, r.ord, r.place) < (?, ?, ?)"
-                                + " ORDER BY r.series DESC, r.ord DESC, r.place DESC LIMIT " + PAGE_SIZE,
+                                + " ORDER BY r.series DESC, r.ord DESC, r.place DESC LIMIT ?",
                         mapperOf(card),
                         card.value(),
                         key,
                         version.ord(),
-                        version.place())
+                        version.place(),
+                        PAGE_SIZE)
                 .stream()
                 .filter(row -> !row.key().equals(ObservationSeriesKey.NO_SERIES))
                 .toList();
