@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * after the client has accepted the one before, so a slow client holds neither a thread nor a database connection.
  */
 record CardResponseWriter(AttachmentFileService files) {
-    /** How a response shows the large attachments, whose data is stored in separate files. */
+    /** The representation of large attachments, whose data is stored in separate files. */
     enum Attachments {
         /**
          * The content is in {@code data}, as it was sent. It stands next to the signed file reference in {@code _data},

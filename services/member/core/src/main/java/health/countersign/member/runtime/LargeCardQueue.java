@@ -22,7 +22,7 @@ final class LargeCardQueue {
     /** The number of reads that may wait for one card before a new request is refused. */
     static final int MAX_WAITING = 16;
 
-    /** How long a new request may wait. It is refused before the default request timeout of 30 seconds. */
+    /** The longest wait of a new request. It is shorter than the default request timeout of 30 seconds. */
     static final Duration MAX_WAIT = Duration.ofSeconds(20);
 
     private static final Logger LOG = LoggerFactory.getLogger(LargeCardQueue.class);
