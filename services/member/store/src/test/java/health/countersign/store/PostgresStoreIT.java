@@ -65,6 +65,23 @@ class PostgresStoreIT extends StoreContract {
     }
 
     @Test
+    void findsTheResourcesOfATypeByIndexIfTheStatisticsHaveOnlyObservations() {
+        String plan = postgres.server().execute(PostgresTestServer.DATABASE, """
+                SET search_path = %s;
+                INSERT INTO resources (ord, place, type, name, card, id, height, changed, search)
+                    SELECT n / 250, n %% 250, 'Observation', n, repeat('c', 36), n, 0, 0, repeat('s', 200)
+                    FROM generate_series(1, 5000) n;
+                REINDEX INDEX resources_of_card;
+                ANALYZE resources;
+                SET plan_cache_mode = force_generic_plan;
+                PREPARE of_card AS SELECT * FROM resources WHERE card = $1 AND type = $2;
+                EXPLAIN EXECUTE of_card('c', 'Condition');
+                """.formatted(settings.schema()));
+
+        assertThat(plan).contains("resources_on_card");
+    }
+
+    @Test
     void serviceWithoutMigratorOpensExistingSchema() throws Exception {
         String generation = database.generation();
 
