@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.fhir.value.FieldPath;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.relationship.PayerStatement;
@@ -18,6 +19,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Addresses a request to the payer that the {@link RelationshipResolver} finds, on a card that the payer shares.
@@ -25,6 +28,7 @@ import java.util.Optional;
  * @param cards the patient's linked cards, in order of preference
  */
 record RequestAddresser(LocalMember self, SqlSession session, List<CardId> cards) {
+    private static final FieldPath REGISTERED_PAYER_IDS = FieldPath.of("contained.payor.identifier.value");
     /** Returns the payer, or fails with 422. The Coverage counts only if the request does not identify an insurer. */
     OrganizationId requirePayer(RequestSource source, Optional<CurrentResourceVersion> coverage) {
         List<OrganizationId> insurers = cards.stream()
@@ -68,7 +72,7 @@ record RequestAddresser(LocalMember self, SqlSession session, List<CardId> cards
     private Optional<String> findNamed(RequestSource source, Optional<CurrentResourceVersion> coverage) {
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         request.set("provider", describe(source.provider()));
-        request.set("insurer", describe(source.insurer()));
+        request.set("insurer", withRegisteredPayerIds(describe(source.insurer())));
         coverage.ifPresent(found -> request.putArray("insurance")
                 .addObject()
                 .putObject("coverage")
@@ -80,6 +84,21 @@ record RequestAddresser(LocalMember self, SqlSession session, List<CardId> cards
                         .resolve(card, request, self.id(), Optional::empty)
                         .payer()
                         .map(OrganizationId::value));
+    }
+
+    /** EHRs send payer ids under the system of NAIC codes. Such a number counts if the patient's IN1 confirms it. */
+    private ObjectNode withRegisteredPayerIds(ObjectNode insurer) {
+        ResourceRepository resources = new ResourceRepository(session);
+        Set<String> registered = cards.stream()
+                .flatMap(card -> resources.ofCard(card, "Patient").stream())
+                .flatMap(patient -> REGISTERED_PAYER_IDS.all(resources.tree(patient)))
+                .map(JsonNode::asText)
+                .collect(Collectors.toSet());
+        List<String> confirmed = insurer.path("identifier").findValuesAsText("value").stream()
+                .filter(registered::contains)
+                .toList();
+        confirmed.forEach(id -> insurer.withArray("identifier").addObject().put("value", id));
+        return insurer;
     }
 
     private static ObjectNode describe(SourceResource party) {
