@@ -40,6 +40,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -336,6 +337,9 @@ public final class Verify {
         }
         Epoch epoch = epochs.get((int) version - 1);
         String fault = change.membershipFault(epoch, change.lane(epoch));
+        Function<String, Map<String, Object>> headers =
+                id -> valid.containsKey(id) ? valid.get(id).change.header : null;
+        fault = fault == null ? change.relationshipFault(epoch, headers) : fault;
         fault = fault == null ? change.signatureFault(epoch) : fault;
         return fault == null && valid.putIfAbsent(change.id, new CardChange(change)) != null ? "repeated" : fault;
     }
@@ -1479,6 +1483,7 @@ public final class Verify {
                 "handover",
                 "large-claims",
                 "numbers",
+                "relationships",
                 "relocation",
                 "restrictions",
                 "roles");
@@ -2590,6 +2595,9 @@ public final class Verify {
         /** The fields that were added in version 3 of the header format. */
         private static final Set<String> VERSION_3_FIELDS = Set.of("audience", "restrictions");
 
+        /** The start of the touch key of every relationship. */
+        private static final String RESERVED_PREFIX = "ffffffffffff";
+
         /** The latest end of a restriction: the start of the year 10000, in milliseconds since 1970. */
         private static final long MAX_RESTRICTION_END = 253_402_300_800_000L;
 
@@ -2599,6 +2607,7 @@ public final class Verify {
             Map<String, Object> rest = new HashMap<>(header);
             rest.keySet().removeAll(VERSION_2_FIELDS);
             rest.keySet().removeAll(VERSION_3_FIELDS);
+            rest.remove("relationship");
             fields(
                     rest,
                     "v",
@@ -2621,6 +2630,9 @@ public final class Verify {
             if (header.containsKey("restrictions")) {
                 readRestrictions(header, touches.keySet());
             }
+            if (header.containsKey("relationship")) {
+                readRelationship(header);
+            }
             String id = toHex(sha256(statement("change", header)));
             List<ReviewResponse> responses = new ArrayList<>();
             list(fields.get("approvals")).forEach(each -> responses.add(ReviewResponse.approval(id, each)));
@@ -2631,9 +2643,8 @@ public final class Verify {
         private static void readVersion2Fields(Map<String, Object> header) {
             long later = VERSION_2_FIELDS.stream().filter(header::containsKey).count();
             boolean restricts = VERSION_3_FIELDS.stream().anyMatch(header::containsKey);
-            require(
-                    number(header.get("v")) == (restricts ? 3 : later > 0 ? 2 : 1),
-                    "a header version that matches its fields");
+            long version = header.containsKey("relationship") ? 4 : restricts ? 3 : later > 0 ? 2 : 1;
+            require(number(header.get("v")) == version, "a header version that matches its fields");
             if (header.containsKey("handover")) {
                 Map<String, Object> handover = fields(header.get("handover"), "parties", "history");
                 require(
@@ -2686,6 +2697,36 @@ public final class Verify {
             ascending(new HashSet<>(keys), keys);
             require(!keys.isEmpty() && touched.containsAll(keys), "restrictions on keys that the change touches");
             require(header.get("section").equals("consent"), "restrictions only in the consent section");
+        }
+
+        private static void readRelationship(Map<String, Object> header) {
+            Map<String, Object> relationship = fields(header.get("relationship"), "provider", "payer");
+            name(relationship.get("provider"), "a valid organization id");
+            if (relationship.get("payer") != null) {
+                name(relationship.get("payer"), "a valid organization id");
+            }
+            require(string(header.get("section")).matches("billing|insurance"), "a section that holds claims");
+            require(
+                    header.containsKey("audience") && !header.containsKey("handover") && !header.containsKey("readers"),
+                    "a relationship with an audience, and without a handover or readers");
+        }
+
+        private boolean hasRelationship() {
+            return header.containsKey("relationship");
+        }
+
+        /** Returns the provider and then the payer, if any. A change without a relationship has neither. */
+        private List<String> sides() {
+            return Stream.of("provider", "payer")
+                    .map(side -> (String) at(header, "relationship", side))
+                    .filter(Objects::nonNull)
+                    .toList();
+        }
+
+        private String relationshipKey() {
+            List<String> sides = sides();
+            String name = "relationship|" + sides.getFirst() + "|" + (sides.size() > 1 ? sides.getLast() : "");
+            return RESERVED_PREFIX + touchKey(card(), name).substring(RESERVED_PREFIX.length());
         }
 
         /** Returns the header's {@code audience} field, or null if the change is not restricted. */
@@ -2804,6 +2845,7 @@ public final class Verify {
         String fault(Lane lane) {
             String fault = membershipFault(lane.epoch, lane.number);
             fault = fault == null ? continuityFault(lane) : fault;
+            fault = fault == null ? relationshipFault(lane.epoch, lane.committed::get) : fault;
             return fault == null ? signatureFault(lane.epoch) : fault;
         }
 
@@ -2824,7 +2866,10 @@ public final class Verify {
             if (terms == null || !terms.policy.text().equals(header.get("policy"))) {
                 return "policy";
             }
-            if (!authorMayWrite(epoch) || !includes(author(), epoch)) {
+            boolean mayWrite = hasRelationship()
+                    ? document.reads(author(), section()) && !card().matches("(0{8}|f{8})-.{4}-8.*")
+                    : authorMayWrite(epoch) && includes(author(), epoch);
+            if (!mayWrite) {
                 return "author";
             }
             boolean mayHandOver = epoch.features().contains("handover")
@@ -2833,7 +2878,97 @@ public final class Verify {
             if (handsOver() && !mayHandOver) {
                 return "parties";
             }
-            return usesOnlyEnabledFeatures(epoch.features()) ? null : "form";
+            return usesOnlyEnabledFeatures(epoch.features()) && hasValidRelationshipForm(epoch) ? null : "form";
+        }
+
+        /** Returns whether the change has a relationship where it needs one, and no other public touch key with it. */
+        private boolean hasValidRelationshipForm(Epoch epoch) {
+            if (!epoch.features().contains("relationships")) {
+                return !hasRelationship();
+            }
+            List<String> reserved = touches.keySet().stream()
+                    .filter(key -> key.startsWith(RESERVED_PREFIX))
+                    .toList();
+            if (!hasRelationship()) {
+                boolean holdsClaim =
+                        section().equals("billing") || (section().equals("insurance") && audience() != null);
+                return reserved.isEmpty() && (!holdsClaim || !erases().isEmpty());
+            }
+            List<String> publicNames = new ArrayList<>(List.of("card"));
+            Document.SECTIONS.forEach(section -> publicNames.addAll(List.of("keys|" + section, "erasure|" + section)));
+            return reserved.equals(List.of(relationshipKey()))
+                    && publicNames.stream().noneMatch(name -> touches.containsKey(touchKey(card(), name)))
+                    && sides().stream()
+                            .allMatch(side ->
+                                    epoch.documents().stream().anyMatch(each -> each.members.containsKey(side)));
+        }
+
+        /**
+         * Checks that the change replaces only items of its own relationship, and that a new relationship has a party
+         * as its provider.
+         *
+         * @param headers returns the header of an earlier valid change, or null. Only an excerpt can lack a base.
+         */
+        private String relationshipFault(Epoch epoch, Function<String, Map<String, Object>> headers) {
+            if (!epoch.features().contains("relationships")) {
+                return null;
+            }
+            boolean ownsBases = touches.entrySet().stream()
+                    .filter(touch -> touch.getValue() != null && !touch.getKey().startsWith(RESERVED_PREFIX))
+                    .map(touch -> headers.apply(touch.getValue()))
+                    .allMatch(base -> base == null || mayReplace(base));
+            boolean mayUseKey = !hasRelationship() || includes(sides().getFirst(), epoch) || continues(headers);
+            return ownsBases && mayUseKey ? null : "relationship";
+        }
+
+        /** A change from before the feature could have any touch key, so it does not start a relationship. */
+        private boolean continues(Function<String, Map<String, Object>> headers) {
+            String previous = touches.get(relationshipKey());
+            return previous != null
+                    && (headers.apply(previous) == null || headers.apply(previous).containsKey("relationship"));
+        }
+
+        private boolean mayReplace(Map<String, Object> base) {
+            if (!hasRelationship() || base.containsKey("relationship")) {
+                return Objects.equals(base.get("relationship"), header.get("relationship"));
+            }
+            return section().equals(base.get("section"))
+                    && (author().equals(base.get("author")) || sides().contains(string(base.get("author"))));
+        }
+
+        /** Returns the current members, other than the author, that are the provider or the payer. */
+        private List<String> otherSides(Epoch epoch) {
+            return sides().stream()
+                    .filter(id -> !id.equals(author()) && epoch.document.members.containsKey(id))
+                    .toList();
+        }
+
+        /** Returns the current members, other than the author, that can read this restricted change. */
+        private List<String> otherReaders(Epoch epoch) {
+            return list(audience().get("members")).stream()
+                    .map(Verify::string)
+                    .filter(id -> !id.equals(author()) && epoch.document.reads(id, section()))
+                    .toList();
+        }
+
+        private boolean mayRespond(String organization, Epoch epoch) {
+            if (!hasRelationship()) {
+                return includes(organization, epoch) || listsAsOtherHolder(organization);
+            }
+            boolean isAuthorAlone = otherSides(epoch).isEmpty() && otherReaders(epoch).isEmpty();
+            return sides().contains(organization)
+                    || list(audience().get("members")).contains(organization)
+                    || (isAuthorAlone && includes(organization, epoch));
+        }
+
+        /** The provider, the payer and a second reader sign. If the author is alone, any other party approves. */
+        private boolean isEndorsedInRelationship(Epoch epoch, Set<String> approving) {
+            List<String> sides = otherSides(epoch);
+            List<String> readers = otherReaders(epoch);
+            if (sides.isEmpty() && readers.isEmpty()) {
+                return approving.stream().anyMatch(id -> includes(id, epoch));
+            }
+            return approving.containsAll(sides) && (readers.isEmpty() || !Collections.disjoint(readers, approving));
         }
 
         /** The protocol feature {@code roles} adds writers to the billing and insurance sections. */
@@ -2914,7 +3049,11 @@ public final class Verify {
                 return "parties";
             }
             String keys = touchKey(card(), "keys|" + section());
-            return touchesNew(keys) || lane.current.containsKey(card() + keys) ? null : "section-keys";
+            boolean needsNoKeys = hasRelationship()
+                    || (!erases().isEmpty()
+                            && section().matches("billing|insurance")
+                            && lane.epoch.features().contains("relationships"));
+            return needsNoKeys || touchesNew(keys) || lane.current.containsKey(card() + keys) ? null : "section-keys";
         }
 
         private String signatureFault(Epoch epoch) {
@@ -2931,6 +3070,9 @@ public final class Verify {
                 if (response.basis != null) {
                     approving.add(response.organization);
                 }
+            }
+            if (hasRelationship()) {
+                return isEndorsedInRelationship(epoch, approving) ? null : "quorum";
             }
             boolean needsReader = isConfidentialClaim()
                     || (audience() != null
@@ -2952,7 +3094,8 @@ public final class Verify {
          *
          * <ul>
          *   <li>Its signature is valid.
-         *   <li>Its signer is a party of the card or, for an erasure, is listed as holding the data.
+         *   <li>Its signer is a party of the card or, for an erasure, is listed as holding the data. For a change
+         *       with a relationship, it is the provider, the payer or in the audience, unless the author is alone.
          *   <li>Its signer is not the change's author.
          *   <li>An approval states what was reviewed: {@code content} if the signer can read the change, and otherwise
          *       {@code header}. Only its audience can read a restricted change.
@@ -2963,7 +3106,7 @@ public final class Verify {
                     audience() == null || list(audience().get("members")).contains(response.organization);
             String basis = inAudience && epoch.document.reads(response.organization, section()) ? "content" : "header";
             return (response.basis == null || response.basis.equals(basis))
-                    && (includes(response.organization, epoch) || listsAsOtherHolder(response.organization))
+                    && mayRespond(response.organization, epoch)
                     && !response.organization.equals(author())
                     && response.verifies(epoch, header.get("consortium"));
         }
@@ -4053,6 +4196,9 @@ public final class Verify {
             Map.entry("requirements", "the change depends on another change that was not committed before it"),
             Map.entry("card", "the card has not been opened"),
             Map.entry("section-keys", "the section's keys have not been created by any change"),
+            Map.entry(
+                    "relationship",
+                    "the change replaces an item of another relationship, or starts one whose provider is not a party"),
             Map.entry(
                     "amendment",
                     "the amendment is not a valid successor to the current consortium document, or has too"

@@ -54,6 +54,23 @@ batch = {"v": 1, "consortium": ["laptop", 1], "lane": 2, "seq": 7, "parent": "66
 wrap = {"v": 1, "consortium": ["laptop", 1], "card": CARD, "section": "medical", "purpose": "index", "key": "77" * 32,
         "reader": "clinic", "sealed": b64(5, 80), "wrapper": "hospital-a"}
 
+
+def relationship_key(provider, payer):
+    name = f"relationship|{provider}|{payer or ''}"
+    return "f" * 12 + sha(statement("touch", [CARD, name]))[12:32]
+
+
+def claim_header(provider, payer):
+    members = sorted(member for member in (provider, payer) if member)
+    return header | {
+        "v": 4,
+        "section": "billing",
+        "touches": [["00" * 16, None], [relationship_key(provider, payer), "ab" * 32]],
+        "audience": {"level": "N", "members": members, "key": "77" * 32, "index": "33" * 32},
+        "relationship": {"provider": provider, "payer": payer},
+    }
+
+
 rows = [
     ("header", canon(header).decode()),
     ("change-id", change),
@@ -68,5 +85,12 @@ rows = [
     ("lane-of-4", str(int.from_bytes(hashlib.sha256(CARD.encode()).digest()[:8], "big") % 4)),
     ("lane-of-7", str(int.from_bytes(hashlib.sha256(CARD.encode()).digest()[:8], "big") % 7)),
 ]
+for kind, payer in (("insured", "insurer"), ("self-pay", None)):
+    claim = claim_header("hospital-a", payer)
+    rows += [
+        (f"header-{kind}", canon(claim).decode()),
+        (f"change-id-{kind}", sha(statement("change", claim))),
+        (f"touch-relationship-{kind}", relationship_key("hospital-a", payer)),
+    ]
 for name, value in rows:
     print(name + "\t" + value)

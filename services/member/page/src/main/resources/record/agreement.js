@@ -1,10 +1,11 @@
 // What the members agreed: whose keys count, and who must approve and seal, in one version of the consortium.
 import { counts, fingerprintOf, isDocument } from './amendment.js';
 import { base58, canonical, digest, isAscending, isSigned, sha256Hex, statement } from './hashes.js';
+import { RelationshipRules } from './relationship.js';
 
 const KNOWN_FORMS = [
   'attachments', 'authorization', 'checks', 'compression', 'confidential-claims', 'consent', 'directory', 'erasure',
-  'groups', 'handover', 'large-claims', 'numbers', 'relocation', 'restrictions', 'roles',
+  'groups', 'handover', 'large-claims', 'numbers', 'relationships', 'relocation', 'restrictions', 'roles',
 ];
 
 /** @type {(forms: string[]) => boolean} */
@@ -97,6 +98,7 @@ export class Agreement {
     this.usesOriginalProtocol = !earlier.length && !forms.length;
     this.fingerprint = earlier.length ? fingerprintOf(terms) : digest('consortium', document);
     this.members = new Map(document.organizations.map((each) => [each.id, each]));
+    this.relationships = new RelationshipRules(this);
   }
 
   /** This version or an earlier one, as a batch or a header names it. */
@@ -162,14 +164,15 @@ export class Agreement {
   #hasAgreedForm(header) {
     const { handover, readers, group, erasure, section } = header;
     return (!handover || this.#mayHandOver(header)) && (!readers || this.forms.includes('consent')) && (!group || this.forms.includes('groups'))
-      && (!erasure || (this.forms.includes('erasure') && erasure.card === (section === 'identity'))) && this.#hasValidVersion3Fields(header);
+      && (!erasure || (this.forms.includes('erasure') && erasure.card === (section === 'identity'))) && this.#hasValidVersion3Fields(header)
+      && this.relationships.hasValidForm(header);
   }
 
   /** @param {any} header */
   #hasValidVersion3Fields(header) {
-    const { v, audience, restrictions, erasure } = header;
+    const { v, audience, restrictions, erasure, relationship } = header;
     if (audience === undefined && restrictions === undefined) return v < 3;
-    return v === 3 && this.forms.includes('restrictions') && !erasure
+    return v === (relationship ? 4 : 3) && this.forms.includes('restrictions') && !erasure
       && (!isConfidentialClaim(header) || this.forms.includes('confidential-claims'))
       && (audience === undefined || hasValidAudience(header)) && (restrictions === undefined || hasValidRestrictions(header));
   }
@@ -190,11 +193,13 @@ export class Agreement {
     const terms = this.document.sections[header.section];
     const parties = [...this.members.values()].filter((each) => this.names(header.parties, each.id));
     const isParty = (organization) => parties.some((each) => each.id === organization);
-    const author = isParty(header.author) && this.#mayWrite(header) && await this.#signs(header.author, signature, 'proposal', header);
+    const mayWrite = header.relationship ? this.relationships.mayWrite(header) : isParty(header.author) && this.#mayWrite(header);
+    const author = mayWrite && await this.#signs(header.author, signature, 'proposal', header);
     const heard = new Set([header.author]);
     const answers = async (organization, by, kind, said) => {
       const holds = this.members.has(organization) && (header.erasure?.others.includes(organization) ?? false);
-      const first = (isParty(organization) || holds) && !heard.has(organization);
+      const mayRespond = header.relationship ? this.relationships.mayRespond(header, organization) : isParty(organization) || holds;
+      const first = mayRespond && !heard.has(organization);
       heard.add(organization);
       return first && this.#signs(organization, by, kind, { v: 1, consortium: header.consortium, change: id, organization, ...said });
     };
@@ -207,6 +212,7 @@ export class Agreement {
       else honest = false;
     }
     for (const [organization, reasons, by] of refusals) honest = await answers(organization, by, 'refusal', { reasons }) && honest;
+    if (header.relationship) return { author, approved, enough: honest && this.relationships.isQuorum(header, approved) };
     const needsReader = isConfidentialClaim(header) || (header.audience?.level === 'N' && this.forms.includes('checks'));
     const isRead = !needsReader || approved.some((each) => header.audience.members.includes(each) && this.reads(each, header.section));
     const enough = honest && isRead && (this.#isCheck(header.card) ? this.#isCheckQuorum(approved, header) : this.#isQuorum(approved, header, parties));

@@ -121,14 +121,17 @@ export class Lane {
 
   #version(card, key) { return this.#versions.get(`${card} ${key}`) ?? null; }
 
-  #continues(id, { card, section, parties, touches, requires }) {
+  #continues(id, header) {
+    const { card, section, parties, touches, requires } = header;
+    const { relationships } = this.agreement;
     const key = (name) => digest('touch', [card, name]).slice(0, 32);
     const begins = (name) => touches.some(([touched, base]) => touched === key(name) && base === null);
     const agreed = begins('card') ? parties : this.#parties.get(card);
     return laneOf(card, this.agreement.lanes.length) === this.number && !this.standing.has(id)
       && touches.every(([touched, base]) => this.#version(card, touched) === base) && requires.every((each) => this.standing.has(each))
       && agreed !== undefined && canonical(agreed) === canonical(parties) && (section === 'identity' || !begins('card'))
-      && (begins(`keys|${section}`) || this.#version(card, key(`keys|${section}`)) !== null);
+      && (relationships.needsNoSectionKey(header) || begins(`keys|${section}`) || this.#version(card, key(`keys|${section}`)) !== null)
+      && relationships.ownsBases(header, (base) => this.standing.get(base)?.header);
   }
 
   #apply(id, header, set) {

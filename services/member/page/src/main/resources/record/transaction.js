@@ -1,5 +1,6 @@
 // A transaction of BigchainDB with a batch of changes, as docs/ledger/reference.md has it.
 import { bytes, canonical, digest, isAscending, sha3, sha3Hex } from './hashes.js';
+import { isWellFormedRelationship } from './relationship.js';
 
 const MOST_IN_GROUP = 8;
 
@@ -28,10 +29,12 @@ const isGroup = (group, own) => Array.isArray(group) && group.length >= 2 && gro
 const isPair = (tree, flag) => typeof tree?.[flag] === 'boolean' && Object.keys(tree).length === 2;
 
 /** Whether a header has the form that its `v` says: docs/proof/reference.md, "Verifying a lane". */
-function isHeader({ v, commitment, handover, readers, group, erasure, audience, restrictions }) {
+function isHeader(header) {
+  const { v, commitment, handover, readers, group, erasure, audience, restrictions, relationship } = header;
   const additions = [handover, readers, group, erasure].filter((each) => each !== undefined).length;
-  const version = audience !== undefined || restrictions !== undefined ? 3 : additions ? 2 : 1;
-  return v === version && (handover === undefined || (isPair(handover, 'history') && isSome(handover.parties)))
+  const olderVersion = audience !== undefined || restrictions !== undefined ? 3 : additions ? 2 : 1;
+  return (relationship === undefined ? v === olderVersion : v === 4 && isWellFormedRelationship(header))
+    && (handover === undefined || (isPair(handover, 'history') && isSome(handover.parties)))
     && (readers === undefined || isSome(readers)) && (group === undefined || isGroup(group, commitment))
     && (erasure === undefined || (additions === 1 && isPair(erasure, 'card') && isAscending(erasure.others)));
 }

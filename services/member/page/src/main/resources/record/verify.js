@@ -5,6 +5,7 @@ import { charter } from './consortium.js';
 import { bytes, canonical, commitment, laneOf, requireEd25519, sha256OfBase64 } from './hashes.js';
 import { Lane } from './lane.js';
 import { byNumbers, inOrder, isAgreed } from './numbers.js';
+import { entryTouches } from './relationship.js';
 import { read } from './transaction.js';
 
 const agreed = async (ask) => {
@@ -59,6 +60,18 @@ function judging(batch, agreement) {
   };
 }
 
+/**
+ * Marks each change as unapproved that replaces an item of another relationship, together with the rest of its group.
+ * Only the bases among these changes can be checked.
+ *
+ * @type {(changes: Map<string, any>) => Map<string, any>}
+ */
+function withOwnersChecked(changes) {
+  const headerOf = (/** @type {string} */ id) => (changes.get(id)?.agreement ? changes.get(id).header : undefined);
+  const ownsBases = (/** @type {string} */ id) => !changes.get(id)?.enough || changes.get(id).agreement.relationships.ownsBases(headerOf(id), headerOf);
+  return new Map([...changes].map(([id, change]) => [id, { ...change, enough: change.enough && change.together.every(ownsBases) }]));
+}
+
 /** The changes of a proof by their ids, each with what is proven of it by the version that its batch names. */
 async function proven(card, proof, latest) {
   const transactions = new Map();
@@ -81,7 +94,7 @@ async function proven(card, proof, latest) {
       return { header, agreement, place, number, together, sealed, masked, entries: entries(maskedLeaves ?? leaves, header), ...await judge(id) };
     }));
   }
-  return changes;
+  return withOwnersChecked(changes);
 }
 
 /**
@@ -154,7 +167,8 @@ async function record(card, ask, agreement, tell) {
     tell(all);
     next = proof.next;
   }
-  return all;
+  // A base can be on another page of the proof.
+  return withOwnersChecked(all);
 }
 
 /** The evidence of a prior authorization exists only in its change, so a card does not list it. */
@@ -242,7 +256,8 @@ function expected(shown, standing, opened, agreement, isPartial = false) {
   const maskableUntil = lastWrites(({ audience, section }) => audience || (hasRestricted && section === 'identity'));
   let closed = 0;
   changes.forEach(([change, each], at) => {
-    const { section, author, audience, touches } = each.header;
+    const { section, author, audience } = each.header;
+    const touches = entryTouches(each.header);
     if (!sections[section].readable || each.header.erasure || isErased(each.header)) return;
     const names = [...opened.get(change)?.entries.keys() ?? []];
     names.filter((entry) => !EVIDENCE.test(entry)).forEach((entry) => latest.set(entry, { change, section, author, entry }));

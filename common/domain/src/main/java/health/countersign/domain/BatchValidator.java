@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,12 +20,14 @@ public final class BatchValidator {
     private final Epoch epoch;
     private final ConsortiumDocument document;
     private final EndorsementPolicyResolver policies;
+    private final RelationshipRules relationships;
     private final SignatureVerifier verifier;
 
     public BatchValidator(Epoch epoch, SignatureVerifier verifier) {
         this.epoch = epoch;
         this.document = epoch.document();
         this.policies = new EndorsementPolicyResolver(epoch);
+        this.relationships = new RelationshipRules(epoch);
         this.verifier = verifier;
     }
 
@@ -140,6 +143,7 @@ public final class BatchValidator {
         EndorsedChange change = batch.changes().get(index);
         return membershipViolation(change.header(), state)
                 .or(() -> continuityViolation(change, state))
+                .or(() -> relationshipViolation(change.header(), state::origin))
                 .or(() -> signatureViolation(change))
                 .or(() -> batch.numbers().isEmpty()
                                 || batch.numbers()
@@ -163,8 +167,7 @@ public final class BatchValidator {
         if (!policies.matchesPolicy(header)) {
             return Optional.of(BatchValidityCondition.POLICY);
         }
-        if (!epoch.mayWrite(header.author(), header.card(), header.section())
-                || !epoch.isParty(header.parties(), header.author())) {
+        if (!epoch.mayWrite(header)) {
             return Optional.of(BatchValidityCondition.AUTHOR);
         }
         if (header.handover().isPresent() && !mayHandOver(header)) {
@@ -174,14 +177,15 @@ public final class BatchValidator {
     }
 
     /**
-     * Returns whether the change uses only protocol features that the consortium has enabled. Four features are
-     * checked: read access through a patient's consent, groups of changes, restrictions, and erasure.
+     * Returns whether the change uses only protocol features that the consortium has enabled. Five features are
+     * checked: read access through a patient's consent, groups of changes, restrictions, relationships and erasure.
      */
     public boolean usesEnabledFeatures(Header header) {
         return (header.readers().isEmpty() || epoch.allows(ProtocolFeature.CONSENT))
                 && (header.group().isEmpty() || epoch.allows(ProtocolFeature.GROUPS))
                 && (!header.isConfidentialClaim() || epoch.allowsConfidentialClaims())
                 && (header.extensions().version() < 3 || epoch.allows(ProtocolFeature.RESTRICTIONS))
+                && relationships.hasValidForm(header)
                 && header.erasure().stream()
                         .allMatch(erasure -> epoch.allows(ProtocolFeature.ERASURE)
                                 && erasure.wholeCard() == (header.section() == Section.IDENTITY));
@@ -226,9 +230,19 @@ public final class BatchValidator {
             return Optional.of(BatchValidityCondition.PARTIES);
         }
         TouchKey keys = TouchKey.structural(card, TouchKey.keys(header.section()));
-        return header.startsSection() || state.current(card, keys).isPresent()
+        return !epoch.needsSectionKeys(header)
+                        || header.startsSection()
+                        || state.current(card, keys).isPresent()
                 ? Optional.empty()
                 : Optional.of(BatchValidityCondition.SECTION_KEYS);
+    }
+
+    /** Checks the {@linkplain RelationshipRules#ownsBases owners of a change's bases}, as far as they are known. */
+    public Optional<BatchValidityCondition> relationshipViolation(
+            Header header, Function<ChangeId, Optional<ChangeOrigin>> origins) {
+        return relationships.ownsBases(header, origins)
+                ? Optional.empty()
+                : Optional.of(BatchValidityCondition.RELATIONSHIP);
     }
 
     /** Checks the author's signature, the approvals and refusals, and the quorum. Returns the first violation. */

@@ -29,7 +29,8 @@ public enum BatchValidityCondition {
     NUMBERS("the changes do not have the next sequence numbers of their cards"),
     FORM("the change uses a protocol feature that the consortium has not enabled, or that does not"
             + " apply to its section"),
-    GROUP("the changes in this change's group are not all present, valid, adjacent and in order");
+    GROUP("the changes in this change's group are not all present, valid, adjacent and in order"),
+    RELATIONSHIP("the change replaces an item of another relationship, or starts one whose provider is not a party");
 
     private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
     private final String description;

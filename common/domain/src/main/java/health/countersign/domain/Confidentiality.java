@@ -5,7 +5,7 @@ package health.countersign.domain;
  * The constants are in ascending order of protection.
  */
 public enum Confidentiality {
-    /** The level of claims and related entries, which are withheld only from other insurers. No label selects it. */
+    /** The level of claims and related entries, unless they are confidential. No label selects it. */
     NORMAL("N"),
     RESTRICTED("R"),
     VERY_RESTRICTED("V");
@@ -32,8 +32,6 @@ public enum Confidentiality {
 
     /** Returns whether a change of the given section can have this level. */
     public boolean appliesTo(Section section) {
-        return section == Section.BILLING
-                || section == Section.INSURANCE
-                || (this != NORMAL && section == Section.MEDICAL);
+        return section.holdsClaims() || (this != NORMAL && section == Section.MEDICAL);
     }
 }

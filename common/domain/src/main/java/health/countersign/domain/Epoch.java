@@ -104,9 +104,12 @@ public final class Epoch {
         return amendment.map(Amendment::features).orElse(document.features());
     }
 
-    /** Returns the names of the protocol features that this release supports but that are not enabled. */
+    /** Returns the names of the protocol features that the next amendment enables. */
     public List<String> missingFeatures() {
-        return ProtocolFeature.supportedNames().stream()
+        return ProtocolFeature.namesFor(document.organizations().stream()
+                        .map(Organization::roles)
+                        .toList())
+                .stream()
                 .filter(name -> !features().contains(name))
                 .toList();
     }
@@ -246,6 +249,29 @@ public final class Epoch {
         return document.writes(author, section) || isLimitedWriter(author, section);
     }
 
+    /**
+     * Returns whether the author of a change may write it. In a relationship, that includes former parties. Only a
+     * patient's card has relationships.
+     */
+    public boolean mayWrite(Header header) {
+        return header.relationship().isPresent()
+                ? document.reads(header.author(), header.section())
+                        && !header.card().isDirectory()
+                        && !header.card().isCheck()
+                : mayWrite(header.author(), header.card(), header.section())
+                        && isParty(header.parties(), header.author());
+    }
+
+    /** Returns whether the changes to a section, other than Coverages and erasures, need a {@link Relationship}. */
+    public boolean hasRelationships(Section section) {
+        return section.holdsClaims() && allows(ProtocolFeature.RELATIONSHIPS);
+    }
+
+    /** Returns whether a change needs its section to have keys. A section with only relationships never gets any. */
+    public boolean needsSectionKeys(Header header) {
+        return header.relationship().isEmpty() && !(header.erasure().isPresent() && hasRelationships(header.section()));
+    }
+
     private boolean holdsCheck(CardId card) {
         return card.isCheck() && allows(ProtocolFeature.CHECKS);
     }
@@ -268,6 +294,10 @@ public final class Epoch {
 
     /** Returns whether the organization is allowed to approve or refuse the change. */
     public boolean mayRespond(Header header, OrganizationId organization) {
+        if (header.relationship().isPresent()) {
+            return !organization.equals(header.author())
+                    && new RelationshipRules(this).mayRespond(header, organization);
+        }
         boolean holds = header.erasure()
                 .filter(erasure -> erasure.others().contains(organization))
                 .isPresent();
@@ -299,13 +329,17 @@ public final class Epoch {
     /**
      * Determines which organizations must approve a change. An erasure needs the approval of every other member that
      * has a copy of the data. Any other change follows its section's policy. Some changes also
-     * {@linkplain #needsContentApproval need the approval of a reader}. A check has its own policy.
+     * {@linkplain #needsContentApproval need the approval of a reader}. A check and a change with a
+     * relationship have their own policies.
      *
      * @throws UnsatisfiablePolicyException if the policy cannot be satisfied
      */
     public ResolvedPolicy resolve(Header header) {
         if (holdsCheck(header.card())) {
             return CheckPolicy.resolve(this, header);
+        }
+        if (header.relationship().isPresent()) {
+            return new RelationshipRules(this).resolve(header);
         }
         if (header.erasure().isEmpty()) {
             ResolvedPolicy policy = resolve(header.section(), header.parties(), header.author());
@@ -382,13 +416,15 @@ public final class Epoch {
      *   <li>A party has gained or lost read access to the section.
      *   <li>The change is restricted, and an organization in its audience has left or has a new encryption key.
      *   <li>Section keys that the change creates would now have to be wrapped for different recipients.
+     *   <li>The section has got relationships.
      * </ul>
      */
     public boolean invalidates(Header header) {
         return at(header.consortium())
                 .filter(origin -> origin.version() < version())
                 .filter(origin -> !approvalKey(header.author()).equals(origin.approvalKey(header.author()))
-                        || !mayWrite(header.author(), header.card(), header.section())
+                        || !mayWrite(header)
+                        || hasRelationships(header.section()) != origin.hasRelationships(header.section())
                         || !policy(header.section()).equals(origin.policy(header.section()))
                         || !canApprove(header)
                         || !restrictedAudience(header).equals(origin.restrictedAudience(header))

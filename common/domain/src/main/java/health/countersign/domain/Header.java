@@ -86,6 +86,9 @@ public record Header(
                     "a restricted change must have a level that fits its section, and its audience must"
                             + " include its author");
         }
+        if (extensions.relationship().isPresent() && !section.holdsClaims()) {
+            throw new IllegalArgumentException("only a billing or insurance change can have a relationship");
+        }
         if (!extensions.restrictions().stream()
                 .allMatch(restriction -> section == Section.CONSENT
                         && touches.stream().map(Touch::key).anyMatch(restriction.touch()::equals))) {
@@ -136,6 +139,22 @@ public record Header(
         return extensions.restrictions();
     }
 
+    public Optional<Relationship> relationship() {
+        return extensions.relationship();
+    }
+
+    /** Returns whether this change has a relationship, and the organization is its provider, its payer or a reader. */
+    public boolean isInRelationship(OrganizationId organization) {
+        return relationship()
+                .filter(relationship -> relationship.sides().contains(organization) || !isWithheldFrom(organization))
+                .isPresent();
+    }
+
+    /** Returns the touch whose base is the previous change of this change's relationship. */
+    public Optional<Touch> relationshipTouch() {
+        return relationship().flatMap(relationship -> touch(relationship.touchKey(card)));
+    }
+
     /** Returns whether this is a restricted change whose audience does not include the given organization. */
     public boolean isWithheldFrom(OrganizationId organization) {
         return audience()
@@ -143,10 +162,7 @@ public record Header(
                 .isPresent();
     }
 
-    /**
-     * Returns whether this is a restricted change that is withheld from the insurers that it does not concern. On a
-     * paused card, it is also withheld from the restricted organizations that do not keep its claim.
-     */
+    /** Returns whether this change holds an ordinary claim, or entries that belong to one, and has an audience. */
     public boolean isPayerRestricted() {
         return audience()
                 .filter(audience -> audience.level() == Confidentiality.NORMAL)
@@ -161,10 +177,12 @@ public record Header(
         return section != Section.MEDICAL && audience().isPresent() && !isPayerRestricted();
     }
 
-    /** Returns the touches of entries and facts, without the touch of the section's keys. */
+    /** Returns the touches of entries and facts, without those of the section's keys and the relationship. */
     public List<Touch> contentTouches() {
         TouchKey keys = TouchKey.structural(card, TouchKey.keys(section));
-        return touches.stream().filter(touch -> !touch.key().equals(keys)).toList();
+        return touches.stream()
+                .filter(touch -> !touch.key().equals(keys) && !touch.key().isReserved())
+                .toList();
     }
 
     /**
@@ -227,7 +245,10 @@ public record Header(
      * method cannot find the touch of a FHIR resource, because resource names are hashed with a secret key.
      */
     public Optional<Touch> structuralTouch(String name) {
-        TouchKey key = TouchKey.structural(card, name);
+        return touch(TouchKey.structural(card, name));
+    }
+
+    private Optional<Touch> touch(TouchKey key) {
         return touches.stream().filter(touch -> touch.key().equals(key)).findFirst();
     }
 

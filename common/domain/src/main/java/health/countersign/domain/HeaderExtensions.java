@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The optional header fields that were added in versions 2 and 3 of the format. Each is allowed only if its {@link
+ * The optional header fields that were added in versions 2 to 4 of the format. Each is allowed only if its {@link
  * ProtocolFeature} is enabled.
  *
  * @param handover the new parties of the card, if the change replaces them
@@ -18,6 +18,7 @@ import java.util.function.Function;
  * @param erasure the data to delete, if the change is an erasure; an erasure has no other extension
  * @param audience the only organizations that may read the change, if its entries are restricted (version 3)
  * @param restrictions the restrictions that the Consents of the change impose, sorted by touch key (version 3)
+ * @param relationship the provider and the payer, if the change holds a claim or entries that belong to one (version 4)
  */
 public record HeaderExtensions(
         Optional<Handover> handover,
@@ -25,7 +26,8 @@ public record HeaderExtensions(
         List<Digest> group,
         Optional<ErasureScope> erasure,
         Optional<RestrictedAudience> audience,
-        List<SharingRestriction> restrictions) {
+        List<SharingRestriction> restrictions,
+        Optional<Relationship> relationship) {
 
     /** The extensions of a header that has no optional fields, as in version 1 of the header format. */
     public static final HeaderExtensions NONE =
@@ -40,6 +42,7 @@ public record HeaderExtensions(
     private static final String ERASURE = "erasure";
     private static final String AUDIENCE = "audience";
     private static final String RESTRICTIONS = "restrictions";
+    private static final String RELATIONSHIP = "relationship";
 
     public HeaderExtensions {
         readers = JsonTrees.ascending(readers, READERS);
@@ -56,15 +59,20 @@ public record HeaderExtensions(
                     "a change that erases data must do nothing else: it cannot also change the card's parties, add"
                             + " readers, restrict access or be part of an atomic group");
         }
+        if (relationship.isPresent() && (audience.isEmpty() || handover.isPresent() || !readers.isEmpty())) {
+            throw new IllegalArgumentException(
+                    "a change with a relationship needs an audience, and cannot change the card's parties or add"
+                            + " readers");
+        }
     }
 
-    /** Creates the extensions of a header that has no fields of version 3. */
+    /** Creates the extensions of a header that has no fields of version 3 or later. */
     public HeaderExtensions(
             Optional<Handover> handover,
             List<OrganizationId> readers,
             List<Digest> group,
             Optional<ErasureScope> erasure) {
-        this(handover, readers, group, erasure, Optional.empty(), List.of());
+        this(handover, readers, group, erasure, Optional.empty(), List.of(), Optional.empty());
     }
 
     public static HeaderExtensions of(ErasureScope erasure) {
@@ -73,6 +81,9 @@ public record HeaderExtensions(
 
     /** Returns the lowest version of the header format that has all of these fields. */
     public long version() {
+        if (relationship.isPresent()) {
+            return 4;
+        }
         if (audience.isPresent() || !restrictions.isEmpty()) {
             return 3;
         }
@@ -92,6 +103,7 @@ public record HeaderExtensions(
         if (!restrictions.isEmpty()) {
             header.put(RESTRICTIONS, JsonTrees.list(restrictions, SharingRestriction::tree));
         }
+        relationship.ifPresent(sides -> header.put(RELATIONSHIP, sides.tree()));
     }
 
     static HeaderExtensions readFrom(StrictObjectReader header) {
@@ -101,7 +113,8 @@ public record HeaderExtensions(
                 nonEmptyList(header, GROUP, item -> new Digest((String) item)),
                 header.optionalObject(ERASURE, ErasureScope::of),
                 header.optionalObject(AUDIENCE, RestrictedAudience::of),
-                nonEmptyList(header, RESTRICTIONS, SharingRestriction::of));
+                nonEmptyList(header, RESTRICTIONS, SharingRestriction::of),
+                header.optionalObject(RELATIONSHIP, Relationship::of));
     }
 
     /**

@@ -32,6 +32,14 @@ public interface LaneState {
         // A state in memory has nothing to read.
     }
 
+    /**
+     * Returns the origin of a committed change, or empty if this state does not store it. The validator stores none,
+     * because the members check the {@linkplain RelationshipRules#ownsBases owners of bases} before they seal a batch.
+     */
+    default Optional<ChangeOrigin> origin(ChangeId change) {
+        return Optional.empty();
+    }
+
     /** Returns the sequence number for the next change of the card. */
     CardSequenceNumber next(CardId card);
 

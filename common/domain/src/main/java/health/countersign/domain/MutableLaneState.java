@@ -1,11 +1,9 @@
 package health.countersign.domain;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A lane state that applies changes in memory, on top of an underlying state that stays unmodified. It is used to
@@ -19,7 +17,7 @@ public final class MutableLaneState implements LaneState {
 
     private final LaneState base;
     private final Map<CardId, PendingChanges> added = new HashMap<>();
-    private final Set<ChangeId> committed = new HashSet<>();
+    private final Map<ChangeId, ChangeOrigin> committed = new HashMap<>();
     private final Map<CardKey, ChangeId> current = new HashMap<>();
     private final Map<CardId, Parties> parties = new HashMap<>();
     private String head;
@@ -41,7 +39,7 @@ public final class MutableLaneState implements LaneState {
     /** Records a change as the latest change of every item that it modifies. */
     public void apply(Proposal change) {
         Header header = change.header();
-        committed.add(change.id());
+        committed.put(change.id(), ChangeOrigin.of(header));
         added.merge(
                 header.card(),
                 new PendingChanges(1, change.id()),
@@ -83,7 +81,12 @@ public final class MutableLaneState implements LaneState {
 
     @Override
     public boolean committed(ChangeId change) {
-        return committed.contains(change) || base.committed(change);
+        return committed.containsKey(change) || base.committed(change);
+    }
+
+    @Override
+    public Optional<ChangeOrigin> origin(ChangeId change) {
+        return Optional.ofNullable(committed.get(change)).or(() -> base.origin(change));
     }
 
     @Override

@@ -2,11 +2,12 @@ package health.countersign.domain;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A feature that the original protocol does not have. A new consortium enables all features in its founding document.
- * An existing consortium enables further features with an {@link Amendment}.
+ * A feature that the original protocol does not have. A new consortium enables {@linkplain #namesFor its features} in
+ * its founding document. An existing consortium enables further features with an {@link Amendment}.
  */
 public enum ProtocolFeature {
     /** Allows a card's resources to refer to files that are stored outside Kafka. */
@@ -55,6 +56,11 @@ public enum ProtocolFeature {
      * is enabled, every change must have a number.
      */
     NUMBERS,
+    /**
+     * Gives each claim, and the entries that belong to it, to its provider, that provider's billing offices and its
+     * payer. See {@link RelationshipRules}.
+     */
+    RELATIONSHIPS,
     /** Allows later amendments to name another Kafka cluster, or the Tendermint chain of a rebuilt ledger. */
     RELOCATION,
     /**
@@ -73,6 +79,21 @@ public enum ProtocolFeature {
     /** Returns the names of all features that this program supports, in ascending order. */
     public static List<String> supportedNames() {
         return Stream.of(values()).map(ProtocolFeature::wire).sorted().toList();
+    }
+
+    /**
+     * Returns the names of the features that a consortium of the given members enables, in ascending order. These are
+     * all features, but {@link #RELATIONSHIPS} only if insurers or billing offices compete.
+     *
+     * @param members the roles of each member
+     */
+    public static List<String> namesFor(List<Set<Role>> members) {
+        boolean hasCompetitors = Stream.of(Role.INSURANCE, Role.BILLING)
+                .anyMatch(role ->
+                        members.stream().filter(roles -> roles.contains(role)).count() > 1);
+        return supportedNames().stream()
+                .filter(name -> hasCompetitors || !name.equals(RELATIONSHIPS.wire))
+                .toList();
     }
 
     public String wire() {

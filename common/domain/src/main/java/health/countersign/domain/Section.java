@@ -25,4 +25,9 @@ public enum Section {
     public String toString() {
         return wire;
     }
+
+    /** Returns whether this section holds claims, or the responses to them. */
+    public boolean holdsClaims() {
+        return this == BILLING || this == INSURANCE;
+    }
 }

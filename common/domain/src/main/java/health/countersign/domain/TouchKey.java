@@ -18,6 +18,8 @@ public record TouchKey(String hex) implements Comparable<TouchKey> {
      */
     public static final String CARD = "card";
 
+    private static final String RESERVED_PREFIX = "ffffffffffff";
+
     public TouchKey {
         Hex.require(hex, 16, "a touch key");
     }
@@ -38,6 +40,16 @@ public record TouchKey(String hex) implements Comparable<TouchKey> {
      */
     public static TouchKey structural(CardId card, String name) {
         return first16(Sha256.of(SigningDomain.TOUCH.bytes(List.of(card.value(), name))));
+    }
+
+    /** Works like {@link #structural}, but returns a key that no other kind of item may have. */
+    static TouchKey reserved(CardId card, String name) {
+        return new TouchKey(RESERVED_PREFIX + structural(card, name).hex.substring(RESERVED_PREFIX.length()));
+    }
+
+    /** Returns whether this key has the prefix that is reserved for the touch of a {@link Relationship}. */
+    boolean isReserved() {
+        return hex.startsWith(RESERVED_PREFIX);
     }
 
     /**

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares signed and hashed bytes with test vectors from an independent implementation in another language. */
 class ByteVectorsTest {
@@ -30,6 +32,19 @@ class ByteVectorsTest {
     void headerAndChangeIdMatchVectors() {
         assertThat(CanonicalJson.text(TestVectorFixtures.header().tree())).isEqualTo(vectors.get("header"));
         assertThat(ChangeId.of(TestVectorFixtures.header()).hex()).isEqualTo(vectors.get("change-id"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"insured, insurer", "self-pay,"})
+    void relationshipHeaderAndReservedTouchKeyMatchVectors(String kind, String payer) {
+        Relationship relationship = new Relationship(
+                new OrganizationId("hospital-a"), Optional.ofNullable(payer).map(OrganizationId::new));
+        Header header = TestVectorFixtures.claimHeader(relationship);
+
+        assertThat(Header.of(header.tree()).relationship()).contains(relationship);
+        assertThat(CanonicalJson.text(header.tree())).isEqualTo(vectors.get("header-" + kind));
+        assertThat(ChangeId.of(header).hex()).isEqualTo(vectors.get("change-id-" + kind));
+        assertThat(relationship.touchKey(header.card()).hex()).isEqualTo(vectors.get("touch-relationship-" + kind));
     }
 
     @Test

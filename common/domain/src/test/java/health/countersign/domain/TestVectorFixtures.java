@@ -5,6 +5,7 @@ import health.countersign.domain.ReviewResponse.Refusal;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Builds the domain objects whose encodings are recorded in the test vectors. */
@@ -46,6 +47,18 @@ final class TestVectorFixtures {
                 Instant.ofEpochMilli(1767225600000L),
                 new Nonce(hex("44", 16)),
                 HeaderExtensions.NONE);
+    }
+
+    static Header claimHeader(Relationship relationship) {
+        List<Touch> touches = List.of(
+                new Touch(new TouchKey(hex("00", 16)), Optional.empty()),
+                new Touch(relationship.touchKey(CARD), Optional.of(new ChangeId(hex("ab", 32)))));
+        RestrictedAudience audience = new RestrictedAudience(
+                Confidentiality.NORMAL, relationship.sides(), new KeyId(hex("77", 32)), new KeyId(hex("33", 32)));
+        Map<String, Object> tree = header().tree();
+        tree.putAll(Map.of("v", 4L, "section", "billing", "touches", JsonTrees.list(touches, Touch::tree)));
+        tree.putAll(Map.of("audience", audience.tree(), "relationship", relationship.tree()));
+        return Header.of(tree);
     }
 
     static Batch batch() {

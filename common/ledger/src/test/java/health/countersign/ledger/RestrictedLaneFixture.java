@@ -65,9 +65,19 @@ public record RestrictedLaneFixture(CardId card) {
         return lane;
     }
 
-    /** Adds a billing section that only billing offices write, and a restricted claim that the hospital wrote. */
+    /** Returns all protocol features except {@code relationships}, with which every claim needs a version 4 header. */
+    static List<String> featuresBeforeRelationships() {
+        return ProtocolFeature.supportedNames().stream()
+                .filter(name -> !name.equals(ProtocolFeature.RELATIONSHIPS.wire()))
+                .toList();
+    }
+
+    /**
+     * Adds a billing section that only billing offices write, and a restricted claim that the hospital wrote, to a lane
+     * of {@link #WITHOUT_FEATURE}.
+     */
     public TestLaneBuilder addHospitalClaim(TestLaneBuilder lane) {
-        return addHospitalClaim(lane, ProtocolFeature.supportedNames());
+        return addHospitalClaim(lane, featuresBeforeRelationships());
     }
 
     private TestLaneBuilder addHospitalClaim(TestLaneBuilder lane, List<String> features) {
@@ -92,7 +102,7 @@ public record RestrictedLaneFixture(CardId card) {
     public TestLaneBuilder addConfidentialClaims(TestLaneBuilder lane, boolean enabled) {
         addHospitalClaim(
                 lane,
-                ProtocolFeature.supportedNames().stream()
+                featuresBeforeRelationships().stream()
                         .filter(name -> enabled || !name.equals(ProtocolFeature.CONFIDENTIAL_CLAIMS.wire()))
                         .toList());
         return addUnchecked(
@@ -107,7 +117,7 @@ public record RestrictedLaneFixture(CardId card) {
     public TestLaneBuilder addUnreadPayment(TestLaneBuilder lane, boolean checks) {
         addHospitalClaim(
                 lane,
-                ProtocolFeature.supportedNames().stream()
+                featuresBeforeRelationships().stream()
                         .filter(name -> checks || !name.equals(ProtocolFeature.CHECKS.wire()))
                         .toList());
         return addUnchecked(lane, withHeaderApprovalsOnly(claim(lane, "N", "e".repeat(32))));

@@ -11,6 +11,7 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionAccessRules;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -81,6 +82,8 @@ public record FoundingTerms(
      */
     private static final String ANOTHER_CLINICIAN = "any(role:medical)";
 
+    private static final String OFFICES_AND_CLINICIAN = "all(role:billing, any(role:medical))";
+
     public FoundingTerms {
         founders = List.copyOf(founders);
         sections = Map.copyOf(sections);
@@ -114,6 +117,25 @@ public record FoundingTerms(
                 .withProfiles(Map.of(new OrganizationId("insurer"), SAMPLE_INSURER));
     }
 
+    /** Returns the {@link #localExample} with a second insurer, and with a second billing office for Hospital B. */
+    public static FoundingTerms networkExample() {
+        List<PlannedFoundingMember> founders = new ArrayList<>(localExample().founders());
+        founders.add(PlannedFoundingMember.of("rival-insurer", "Rival Insurer", "insurance"));
+        founders.add(PlannedFoundingMember.of("rival-office", "Rival Office", "billing"));
+        return withDefaults("laptop", founders, "embedded")
+                .withProfiles(Map.of(
+                        new OrganizationId("clinic"), withOffice("billing-office"),
+                        new OrganizationId("hospital-a"), withOffice("billing-office"),
+                        new OrganizationId("hospital-b"), withOffice("rival-office"),
+                        new OrganizationId("insurer"), SAMPLE_INSURER,
+                        new OrganizationId("rival-insurer"),
+                                new MemberProfile(List.of(), List.of("70003"), List.of(), List.of())));
+    }
+
+    private static MemberProfile withOffice(String office) {
+        return new MemberProfile(List.of(), List.of(), List.of(), List.of(new OrganizationId(office)));
+    }
+
     /**
      * Returns an agreement with the default terms. Each section of a card is writable by one role; for example, only
      * billing offices write the billing section. The {@linkplain DefaultBatchSignaturePolicy#policyFor default signers}
@@ -132,19 +154,32 @@ public record FoundingTerms(
         return new FoundingTerms(
                 id,
                 founders,
-                defaultSections(),
+                defaultSections(ProtocolFeature.namesFor(
+                        founders.stream().map(PlannedFoundingMember::roles).toList())),
                 DefaultBatchSignaturePolicy.policyFor(founders),
                 1 + (founders.size() - 1) / FOUNDERS_PER_LANE,
                 ledger);
     }
 
-    private static Map<Section, SectionAccessRules> defaultSections() {
+    private static Map<Section, SectionAccessRules> defaultSections(List<String> features) {
+        SectionAccessRules insurance = terms("insurance", ALL_ROLES, OFFICES_AND_CLINICIAN);
         return Map.of(
                 Section.IDENTITY, terms("medical", ALL_ROLES, ANOTHER_CLINICIAN),
                 Section.MEDICAL, terms("medical", "medical", ANOTHER_CLINICIAN),
                 Section.BILLING, terms("billing", ALL_ROLES, "all(role:insurance, any(role:medical))"),
-                Section.INSURANCE, terms("insurance", ALL_ROLES, "all(role:billing, any(role:medical))"),
+                Section.INSURANCE,
+                        features.contains(ProtocolFeature.RELATIONSHIPS.wire()) ? forCoverages(insurance) : insurance,
                 Section.CONSENT, terms("medical", ALL_ROLES, ANOTHER_CLINICIAN));
+    }
+
+    /**
+     * Returns the rules of the insurance section for a consortium with relationships. Its policy then applies only to
+     * Coverages, so the default no longer waits for every billing office. Another policy is left as it is.
+     */
+    public static SectionAccessRules forCoverages(SectionAccessRules rules) {
+        return rules.policy().equals(PolicyParser.parse(OFFICES_AND_CLINICIAN))
+                ? new SectionAccessRules(rules.writers(), rules.readers(), PolicyParser.parse(ANOTHER_CLINICIAN))
+                : rules;
     }
 
     /** Returns a policy that requires more than half of the given members. */
@@ -154,7 +189,7 @@ public record FoundingTerms(
     }
 
     /**
-     * Creates the first version of the consortium document, once the founders have keys. The document enables all
+     * Creates the first version of the consortium document, once the founders have keys. The document enables the
      * protocol features. The agreement must meet these requirements:
      *
      * <ul>
@@ -182,7 +217,8 @@ public record FoundingTerms(
                 sealPolicy,
                 ledger,
                 Map.of(),
-                ProtocolFeature.supportedNames(),
+                ProtocolFeature.namesFor(
+                        organizations.stream().map(Organization::roles).toList()),
                 profiles);
         requireSignerLimit(bare);
         Map<OrganizationId, List<OrganizationId>> lists = partners.orElseGet(

@@ -13,7 +13,6 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyParser;
-import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionAccessRules;
@@ -218,8 +217,7 @@ public final class AmendmentWorkload implements AutoCloseable {
                 FoundingTerms.majority(members.keySet()),
                 before.ledger(),
                 before.partners());
-        Amendment amendment =
-                sign(new Amendment(next, epoch.chain(), ProtocolFeature.supportedNames(), List.of(), List.of()));
+        Amendment amendment = sign(new Amendment(next, epoch.chain(), epoch.features(), List.of(), List.of()));
         Buffer body = Buffer.buffer(CanonicalJson.bytes(amendment.tree()));
         client.until(
                 "consortium version " + amendment.version() + " to take effect",

@@ -4,6 +4,7 @@ import health.countersign.domain.Amendment;
 import health.countersign.domain.BatchValidator;
 import health.countersign.domain.BatchValidityCondition;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.ChangeOrigin;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Epoch;
@@ -101,10 +102,15 @@ final class ExcerptVerifier {
         int lane = change.header().card().lane(latestEpoch().document().lanes());
         return validator
                 .membershipViolation(change.header(), MutableLaneState.genesis(lane, ""))
+                .or(() -> validator.relationshipViolation(change.header(), this::origin))
                 .or(() -> validator.signatureViolation(change))
                 .or(() -> Optional.ofNullable(
                                 validChanges.putIfAbsent(change.id(), new ChangeEvidence(change, Optional.empty())))
                         .map(earlier -> BatchValidityCondition.REPEATED));
+    }
+
+    private Optional<ChangeOrigin> origin(ChangeId change) {
+        return Optional.ofNullable(validChanges.get(change)).map(earlier -> ChangeOrigin.of(earlier.header()));
     }
 
     private void addFlaw(String kind, long line, LedgerViolation flaw) {

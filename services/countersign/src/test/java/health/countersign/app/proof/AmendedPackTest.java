@@ -146,7 +146,7 @@ class AmendedPackTest {
 
     @Test
     void bothVerifiersAcceptARestrictedClaimFromAHospital() throws Exception {
-        AmendedConsortiumFixture fixture = advancedTo(WITH_FEATURE);
+        AmendedConsortiumFixture fixture = advancedTo(RestrictedLaneFixture.WITHOUT_FEATURE);
         fixture.first.enter(fixture.restrictions
                 .addHospitalClaim(fixture.lane)
                 .epoch()

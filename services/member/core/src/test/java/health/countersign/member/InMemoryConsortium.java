@@ -42,17 +42,13 @@ import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.submit.CompanionChanges;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.Resubmitter;
-import health.countersign.member.submit.SecurityLabelPolicy;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.tracing.Tracer;
-import health.countersign.rules.RuleSet;
-import health.countersign.rules.RuleSettings;
 import health.countersign.rules.resource.MemberReferenceResolver;
 import health.countersign.rules.resource.ResourceSectionTable;
-import health.countersign.rules.rule.SharedRuleCatalog;
 import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
 import health.countersign.store.content.Content;
@@ -75,6 +71,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -191,27 +189,36 @@ public final class InMemoryConsortium implements AutoCloseable {
     private final FoundingResult foundingResult;
     private final Map<String, MemberNode> nodes = new HashMap<>();
     private final StaleProposalExpiryPolicy retention = new StaleProposalExpiryPolicy(Duration.ZERO);
+    private final SortedSet<String> features = new TreeSet<>();
     private long seq;
 
     /** Creates a consortium whose members store their read models in files under this directory. */
     public InMemoryConsortium(Path directory) throws Exception {
-        this(directory, id -> assertDoesNotThrow(() -> TestStoreFactory.empty(directory.resolve(id.value()))));
+        this(directory, FoundingTerms.localExample());
+    }
+
+    /** Creates a consortium with other founders, which must include hospital-a. */
+    public InMemoryConsortium(Path directory, FoundingTerms terms) throws Exception {
+        this(directory, terms, id -> assertDoesNotThrow(() -> TestStoreFactory.empty(directory.resolve(id.value()))));
     }
 
     /** Creates a consortium whose members use the store settings that the function returns. */
     public InMemoryConsortium(Path directory, Function<OrganizationId, ReadModelDatabaseSettings> stores)
             throws Exception {
+        this(directory, FoundingTerms.localExample(), stores);
+    }
+
+    private InMemoryConsortium(
+            Path directory, FoundingTerms terms, Function<OrganizationId, ReadModelDatabaseSettings> stores)
+            throws Exception {
         this.directory = directory;
         this.stores = stores;
         founding = new LocalConsortiumCreator(directory.resolve("consortium"), ED25519);
-        foundingResult = founding.found(FoundingTerms.localExample().withLanes(4));
+        foundingResult = founding.found(terms.withLanes(4));
+        features.addAll(foundingResult.consortium().document().features());
         for (var organization : foundingResult.consortium().document().organizations()) {
-            build(organization.id());
+            build(organization.id(), stores.apply(organization.id()));
         }
-    }
-
-    private MemberNode build(OrganizationId id) throws Exception {
-        return build(id, stores.apply(id));
     }
 
     private MemberNode build(OrganizationId id, ReadModelDatabaseSettings store) throws Exception {
@@ -220,8 +227,8 @@ public final class InMemoryConsortium implements AutoCloseable {
         MemberNode node = new MemberNode(
                 self,
                 Database.open(store),
-                signer(self, resources),
-                new Reviewer(self, rules(), resources, retention, InstantSource.fixed(NOW)));
+                DefaultRuleFixture.signer(self, resources),
+                new Reviewer(self, DefaultRuleFixture.rules(), resources, retention, InstantSource.fixed(NOW)));
         node.run(session -> new EpochTable(session).begin(self.consortium().document()));
         nodes.put(id.value(), node);
         return node;
@@ -241,21 +248,11 @@ public final class InMemoryConsortium implements AutoCloseable {
         retention.recordLedgerRead(member("hospital-a").self().lane(card), NOW);
     }
 
-    private static ProposalSigner signer(LocalMember self, ParsedEntryCache resources) {
-        return new ProposalSigner(
-                self, resources, new SecurityLabelPolicy(rules()), InstantSource.fixed(NOW), () -> Instant.EPOCH);
-    }
-
-    private static RuleSet rules() {
-        RuleSettings settings = RuleSettings.defaults();
-        return RuleSet.of(settings, SharedRuleCatalog.all(settings));
-    }
-
     /** Creates a medical organization that has keys and an empty read model, but is not a member yet. */
     public Organization newcomer(String name) throws Exception {
         OrganizationId id = new OrganizationId(name);
         Organization.Keys keys = founding.keys(id).generate(directory.resolve("offline-" + name));
-        MemberNode node = build(id);
+        MemberNode node = build(id, stores.apply(id));
         member("hospital-a").self().epoch().amendments().forEach(amendment -> enter(node, amendment));
         return new Organization(id, name, Set.of(new Role("medical")), keys);
     }
@@ -281,7 +278,14 @@ public final class InMemoryConsortium implements AutoCloseable {
 
     /** Applies an amendment that also replaces the rules of the sections. */
     public void amend(UnaryOperator<Stream<Organization>> members, Map<Section, SectionAccessRules> sections) {
-        amend(members, sections, ProtocolFeature.supportedNames());
+        amend(members, sections, List.copyOf(features));
+    }
+
+    /** Starts an epoch without relationships, or with them. Later amendments do not change that. */
+    public void useRelationships(boolean enabled) {
+        features.addAll(ProtocolFeature.supportedNames());
+        features.removeIf(name -> !enabled && name.equals(ProtocolFeature.RELATIONSHIPS.wire()));
+        amend(members -> members);
     }
 
     /** Applies an amendment that replaces the policy of one section. */
@@ -299,9 +303,9 @@ public final class InMemoryConsortium implements AutoCloseable {
      * enables them. In between, {@link MemberNode#sign} is refused, unless the test calls {@link #signRegardless}.
      */
     public void disableFeatures(ProtocolFeature... disabled) {
-        List<String> features = new ArrayList<>(ProtocolFeature.supportedNames());
-        Stream.of(disabled).map(ProtocolFeature::wire).forEach(features::remove);
-        amend(members -> members, member("hospital-a").self().document().sections(), features);
+        List<String> enabled = new ArrayList<>(features);
+        Stream.of(disabled).map(ProtocolFeature::wire).forEach(enabled::remove);
+        amend(members -> members, member("hospital-a").self().document().sections(), enabled);
     }
 
     /**
@@ -312,10 +316,13 @@ public final class InMemoryConsortium implements AutoCloseable {
         nodes.replaceAll((name, node) -> {
             LocalMember forger = assertDoesNotThrow(() -> identity(node.self().id()));
             for (Amendment real : node.self().epoch().amendments()) {
-                forger.epochs().enter(InMemoryAmendments.of(real.document(), ProtocolFeature.supportedNames()));
+                forger.epochs().enter(InMemoryAmendments.of(real.document(), List.copyOf(features)));
             }
             return new MemberNode(
-                    node.self(), node.database(), signer(forger, new ParsedEntryCache()), node.reviewer());
+                    node.self(),
+                    node.database(),
+                    DefaultRuleFixture.signer(forger, new ParsedEntryCache()),
+                    node.reviewer());
         });
     }
 
@@ -326,11 +333,11 @@ public final class InMemoryConsortium implements AutoCloseable {
     private void amend(
             UnaryOperator<Stream<Organization>> members,
             Map<Section, SectionAccessRules> sections,
-            List<String> features) {
+            List<String> enabled) {
         ConsortiumDocument before = member("hospital-a").self().document();
         ConsortiumDocument next =
                 InMemoryAmendments.next(before, members.apply(before.organizations().stream()), sections);
-        nodes.values().forEach(node -> enter(node, InMemoryAmendments.of(next, features)));
+        nodes.values().forEach(node -> enter(node, InMemoryAmendments.of(next, enabled)));
     }
 
     /** Signs a submission at one organization and delivers it to all. */

@@ -22,6 +22,7 @@ import health.countersign.domain.MerkleTree;
 import health.countersign.domain.Parties;
 import health.countersign.domain.ReviewScope;
 import health.countersign.ledger.LedgerConsortiumFixture;
+import health.countersign.ledger.RelationshipLaneFixture;
 import health.countersign.ledger.RestrictedLaneFixture;
 import health.countersign.ledger.TestEpoch;
 import health.countersign.ledger.TestLaneBuilder;
@@ -74,6 +75,27 @@ class RestrictedRecordVerificationTest {
                 .isEmpty();
     }
 
+    @Test
+    void browserVerifiesRelationshipsLikeVerifier() throws Exception {
+        TestLaneBuilder lane = new TestLaneBuilder(FIRST, 1);
+        Map<String, Object> flaws = new HashMap<>();
+        new RelationshipLaneFixture(CARD, lane).addHistory().forEach((change, code) -> flaws.put(change.hex(), code));
+        Map<String, Object> input = Map.of(
+                "consortium",
+                FIRST.consortium().tree(),
+                "card",
+                CARD.value(),
+                "lane",
+                withVerdicts(lane),
+                "flaws",
+                flaws);
+        Files.write(directory.resolve("input.json"), CanonicalJson.bytes(input));
+        String script = "relationships.mjs";
+
+        assertThat(NodeJsModuleRunner.withVerifier(directory, script).run(script, List.of()))
+                .isEmpty();
+    }
+
     private static Map<String, Object> lanes() {
         EndorsedChange exclusion = CHANGES.exclusion();
         return Map.of(
@@ -87,7 +109,7 @@ class RestrictedRecordVerificationTest {
                 "lifted",
                 withVerdicts(start(WITH_FEATURE).add(exclusion).add(lifting(exclusion))),
                 "hospitalClaim",
-                withVerdicts(CHANGES.addHospitalClaim(start(WITH_FEATURE))),
+                withVerdicts(CHANGES.addHospitalClaim(start(WITHOUT_FEATURE))),
                 "confidentialClaims",
                 withVerdicts(CHANGES.addConfidentialClaims(start(WITHOUT_FEATURE), true)),
                 "earlyConfidentialClaims",

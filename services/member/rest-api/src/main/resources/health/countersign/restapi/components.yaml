@@ -208,8 +208,9 @@ responses:
       - `label-not-enforceable`: an entry outside the `medical` section is labeled restricted.
       - `labels-mixed`: the entries have different confidentiality labels. Send one change for each label.
       - `payer-unknown`: the claim cannot reach the payer that it names.
+      - `provider-unknown`: the claim's provider is uncertain, or is not a party of the card.
       - `profile-invalid`: the organization's profile is malformed, or gives one identifier to two members.
-      - `payers-mixed`: the entries concern different insurers. Send one change for each insurer.
+      - `payers-mixed`: the entries concern different insurers or providers. Send one change for each.
       - `evidence-missing`: a prior authorization request must be sent to `/fhir/Claim/$submit`.
       - `restricted-change-refused`: your organization's own review rules refuse the restricted change.
       - `base-untouched`: `bases` lists an entry that is not part of the change.

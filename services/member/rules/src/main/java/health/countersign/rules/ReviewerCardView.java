@@ -38,6 +38,14 @@ public interface ReviewerCardView {
      */
     boolean isRestricted(ChangeId change);
 
+    /**
+     * Returns whether a reference points to a charge, an account, an invoice or a Coverage that exists, but that this
+     * organization may be unable to read. A response or a payment cannot rely on such an entry.
+     */
+    default boolean isWithheld(FhirReference reference, String referringType) {
+        return false;
+    }
+
     /** Returns the card's entries of a FHIR resource type, in the order in which this organization received them. */
     Stream<CardEntry> entries(String type);
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * The attributes of a change that determine who is notified about it. They stay the same throughout the change's
  * lifecycle.
  *
- * @param parties the card's parties before the change, as an explicit list
+ * @param parties the card's parties before the change, or the members of its relationship, as an explicit list
  * @param named the organizations that review the change according to the section's endorsement policy, in ascending
  *     order
  * @param handover the card's new parties, if the change replaces the parties
@@ -36,7 +36,11 @@ public record ChangeRoutingAttributes(
         Header header = proposal.header();
         return new ChangeRoutingAttributes(
                 ChangeRef.of(proposal),
-                epoch.explicitParties(header.parties()),
+                header.relationship().isPresent()
+                        ? Parties.of(epoch.members().stream()
+                                .filter(header::isInRelationship)
+                                .toList())
+                        : epoch.explicitParties(header.parties()),
                 named(header, epoch),
                 header.handover(),
                 header.readers());

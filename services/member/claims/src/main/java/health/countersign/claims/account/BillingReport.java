@@ -24,6 +24,7 @@ import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.relationship.FirstAuthorFinder;
 import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.rules.billing.UniquenessKeyBuilder;
 import health.countersign.store.engine.SqlSession;
@@ -227,6 +228,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                     FhirReference.of(visit.at("/partOf/reference").asText()).id();
             if (visit.path("status").asText().equals("finished")
                     && access.allows(entry)
+                    && readsClaimsFor(card, entry, content.author())
                     && Stream.of(
                                     entry.id(),
                                     entry.globalId(),
@@ -245,6 +247,17 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
             }
         }
         return rows;
+    }
+
+    /** Another provider's visit would look unbilled, because its claims are withheld. */
+    private boolean readsClaimsFor(CardId card, CurrentResourceVersion visit, OrganizationId lastAuthor) {
+        return !self.epoch().hasRelationships(Section.BILLING)
+                || new RelationshipResolver(self.epoch(), access.session())
+                        .billsFor(
+                                self.id(),
+                                new FirstAuthorFinder(access.session())
+                                        .ofVisit(card, visit.id(), Optional.empty())
+                                        .orElse(lastAuthor));
     }
 
     /** The header of a withheld claim shows which visit it bills, because that prevents double billing. */

@@ -29,7 +29,8 @@ record PostingGuard(LocalMember self, SqlSession session, Instant now) {
      */
     void require(OrganizationId author, AssignmentTarget target, String advice) {
         Optional<Parties> known = target.card().flatMap(new CardTable(session)::parties);
-        if (known.isEmpty()) {
+        // In a relationship, a former party can record a payment, also on a paused card.
+        if (known.isEmpty() || self.epoch().hasRelationships(Section.BILLING)) {
             return;
         }
         Epoch epoch = self.epoch();

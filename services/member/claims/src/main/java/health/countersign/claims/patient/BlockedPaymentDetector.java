@@ -7,6 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
 import health.countersign.member.access.PrivacyNotice;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.billing.SettlementPolicy;
@@ -45,6 +46,10 @@ public final class BlockedPaymentDetector {
         if (!awaitsPayer && summary.balance().signum() == 0) {
             return false;
         }
+        if (epoch.hasRelationships(Section.BILLING)) {
+            // A former party can settle its claims, also on a paused card.
+            return false;
+        }
         CardState card = cards.computeIfAbsent(entry.card(), this::state);
         return (card.isPaused() && !canBeSettled(entry, card.parties().orElseThrow()))
                 || (awaitsPayer && lacksPayer(card, entry, claim));
@@ -53,7 +58,7 @@ public final class BlockedPaymentDetector {
     /** Returns whether the payer cannot record a decision on a request for prior authorization. */
     public boolean isDecisionBlocked(CurrentResourceVersion entry, JsonNode request) {
         CardState card = cards.computeIfAbsent(entry.card(), this::state);
-        return card.isPaused() || lacksPayer(card, entry, request);
+        return card.isPaused() || (!epoch.hasRelationships(Section.INSURANCE) && lacksPayer(card, entry, request));
     }
 
     private boolean lacksPayer(CardState card, CurrentResourceVersion entry, JsonNode claim) {

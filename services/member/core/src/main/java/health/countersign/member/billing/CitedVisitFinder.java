@@ -35,7 +35,7 @@ public final class CitedVisitFinder {
     }
 
     /** Returns the headers of the changes that wrote the cited Encounters, by the Encounters' ids. */
-    Map<String, Header> headers(ChangeId change) {
+    public Map<String, Header> headers(ChangeId change) {
         return cache.computeIfAbsent(change, this::find);
     }
 

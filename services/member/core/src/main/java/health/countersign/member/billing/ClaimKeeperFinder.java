@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Relationship;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.card.PayerAudience;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.rules.billing.ClaimReplacementFinder;
 import health.countersign.rules.resource.MemberReferenceResolver;
@@ -24,7 +27,8 @@ import java.util.stream.Stream;
  * Finds the organizations that keep the financial record of a patient's claims despite a restriction.
  *
  * <ul>
- *   <li>A <em>biller</em> has written the claim, is its provider, or has recorded a visit that it bills.
+ *   <li>A <em>biller</em> is the claim's provider or one of the offices that read it. Without a relationship, it has
+ *       written the claim, is its provider, or has recorded a visit that it bills.
  *   <li>A <em>payer</em> is the insurer to which the claim is addressed, or one that has responded to it.
  * </ul>
  */
@@ -93,6 +97,13 @@ final class ClaimKeeperFinder {
     }
 
     public boolean isBiller(JsonNode claim, OrganizationId member) {
+        Optional<Header> header = RestrictedEntryAccess.findHeader(resources.session(), resources.change(entry(claim)));
+        Optional<Relationship> relationship = header.flatMap(Header::relationship);
+        if (relationship.isPresent()) {
+            return relationship.get().provider().equals(member)
+                    || (header.get().isInRelationship(member)
+                            && !relationship.get().isPayer(member));
+        }
         return loader.author(claim).equals(member)
                 || MemberReferenceResolver.of(claim.path("provider"), epoch.document(), epoch.features())
                         .filter(provider -> provider.id().equals(member))

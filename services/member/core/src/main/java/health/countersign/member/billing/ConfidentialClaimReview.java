@@ -50,6 +50,7 @@ public record ConfidentialClaimReview(SqlSession session, Header header, Content
                 && opened.resources().stream().allMatch(ConfidentialCare::canCover)
                 && opened.content().entries().stream().allMatch(this::isCommitted)
                 && change.entries().stream()
+                        .filter(_ -> header.relationship().isEmpty())
                         .flatMap(entry -> UniquenessKeyBuilder.of(entry, change).stream())
                         .collect(Collectors.toSet())
                         .equals(Set.copyOf(opened.content().facts()));

@@ -37,6 +37,10 @@ public record LimitedWriterCheck(Epoch epoch, OrganizationId author) {
         if (!epoch.isLimitedWriter(author, section)) {
             return epoch.document().writes(author, section);
         }
+        if (epoch.hasRelationships(section) && section == Section.INSURANCE) {
+            // A provider's side also records the responses of payers outside the consortium.
+            return true;
+        }
         return section == Section.INSURANCE
                 ? type.equals(COVERAGE)
                 : ClaimIndex.PAYMENT_TYPES.contains(type)
@@ -50,6 +54,17 @@ public record LimitedWriterCheck(Epoch epoch, OrganizationId author) {
 
     /** Returns the index of the first resource that the author's role does not allow. */
     public OptionalInt findViolation(SqlSession session, Header header, List<JsonNode> resources, SectionKeySet keys) {
+        if (header.relationship().isPresent()) {
+            return OptionalInt.empty();
+        }
+        if (epoch.hasRelationships(header.section())) {
+            OptionalInt misplaced = IntStream.range(0, resources.size())
+                    .filter(index -> ConfidentialCare.canCover(resources.get(index)))
+                    .findFirst();
+            if (misplaced.isPresent()) {
+                return misplaced;
+            }
+        }
         if (!epoch.isLimitedWriter(author, header.section())) {
             return findOfficeAction(resources);
         }

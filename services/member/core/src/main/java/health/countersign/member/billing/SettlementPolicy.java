@@ -5,6 +5,7 @@ import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
@@ -50,11 +51,26 @@ public final class SettlementPolicy {
         finder.loaded().forEach(tree -> byFhirId.put(name(tree), tree));
     }
 
+    /** Returns whether a change is a settlement. Every author in a relationship keeps that relationship's claims. */
+    public boolean allows(Header header, List<JsonNode> written, List<Citation> citations) {
+        return header.relationship().isPresent()
+                ? !settledClaims(header.author(), written, citations).isEmpty()
+                : !keepersOfSettledClaims(header.author(), written, citations).isEmpty();
+    }
+
     /** Returns the keepers of each claim that a change settles, or an empty list if it is not a settlement. */
     public List<Set<OrganizationId>> keepersOfSettledClaims(
             OrganizationId author, List<JsonNode> written, List<Citation> citations) {
+        List<Set<OrganizationId>> keepers = settledClaims(author, written, citations).stream()
+                .map(id -> keepers(byFhirId.get(CLAIM + "/" + id)))
+                .toList();
+        return keepers.stream().allMatch(each -> each.contains(author)) ? keepers : List.of();
+    }
+
+    /** Returns the ids of the claims that a change settles, or none if it does anything else. */
+    private Set<String> settledClaims(OrganizationId author, List<JsonNode> written, List<Citation> citations) {
         if (!citations.isEmpty() || !written.stream().allMatch(SettlementPolicy::isResponseOrPayment)) {
-            return List.of();
+            return Set.of();
         }
         List<JsonNode> proposed = written.stream()
                 .map(resource -> finder.loader().loadProposed(card, resource))
@@ -67,15 +83,12 @@ public final class SettlementPolicy {
             if (settled.isEmpty()
                     || replaced.filter(old -> isForeignWithoutClaim(old, author))
                             .isPresent()) {
-                return List.of();
+                return Set.of();
             }
             claims.addAll(settled);
             replaced.map(finder::claimsOf).ifPresent(claims::addAll);
         }
-        List<Set<OrganizationId>> keepers = claims.stream()
-                .map(id -> keepers(byFhirId.get(CLAIM + "/" + id)))
-                .toList();
-        return keepers.stream().allMatch(each -> each.contains(author)) ? keepers : List.of();
+        return claims;
     }
 
     /** Returns whether an organization keeps a claim, and another party that keeps it could countersign. */

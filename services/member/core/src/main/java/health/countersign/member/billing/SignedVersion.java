@@ -10,13 +10,13 @@ import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewScope;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.card.ChangeKeyFinder;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.EntryOrigin;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.VersionHistoryReader;
 import health.countersign.store.ledger.CommittedChangeTable;
-import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ReviewResponseTable;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ public record SignedVersion(
                 new VersionHistoryReader(session).first(card, type, id).orElseThrow();
         Header header =
                 RestrictedEntryAccess.findHeader(session, first.change()).orElseThrow();
-        boolean isOriginal = creates(session, header, type + "/" + id);
+        boolean isOriginal = creates(self, session, header, type + "/" + id);
         boolean hadFeature = self.epoch()
                 .at(header.consortium())
                 .filter(epoch -> epoch.allows(ProtocolFeature.AUTHORIZATION))
@@ -79,8 +79,8 @@ public record SignedVersion(
         return List.copyOf(approvals.values());
     }
 
-    private static boolean creates(SqlSession session, Header header, String name) {
-        Optional<TouchKey> key = new SectionKeyTable(session)
+    private static boolean creates(LocalMember self, SqlSession session, Header header, String name) {
+        Optional<TouchKey> key = new ChangeKeyFinder(self, session)
                 .index(header.card(), header.section())
                 .map(index -> TouchKey.of(index.array(), name));
         return header.touches().stream()

@@ -17,7 +17,6 @@ import health.countersign.store.content.SectionKeyContentCipher;
 import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.RestrictedChangeTable;
-import health.countersign.store.ledger.SectionKeyTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,9 +44,7 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
         if (restrictedKey.isEmpty() && header.isWithheldFrom(self.id())) {
             return new ContentDecryptionResult.Closed();
         }
-        Optional<SectionKeySet> keys = new SectionKeyTable(session)
-                .find(header.card(), header.section(), header.content().key())
-                .map(SectionKeyTable.SectionKeyRow::keys);
+        Optional<SectionKeySet> keys = new ChangeKeyFinder(self, session).keysOf(header);
         if (keys.isEmpty()
                 || ciphertext.isEmpty()
                 || restrictedKey.isPresent() != header.audience().isPresent()) {

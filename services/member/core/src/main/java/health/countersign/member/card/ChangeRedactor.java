@@ -16,7 +16,6 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
-import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalTable;
 import java.time.Instant;
@@ -93,9 +92,6 @@ public record ChangeRedactor(LocalMember self, SqlSession session, Instant now) 
     }
 
     private SectionKeySet keysOf(Header header) {
-        return new SectionKeyTable(session)
-                .find(header.card(), header.section(), header.content().key())
-                .orElseThrow()
-                .keys();
+        return new ChangeKeyFinder(self, session).keysOf(header).orElseThrow();
     }
 }

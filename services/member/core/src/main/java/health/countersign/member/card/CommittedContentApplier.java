@@ -1,6 +1,5 @@
 package health.countersign.member.card;
 
-import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
@@ -18,7 +17,6 @@ import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.SearchIndexEntry;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.RestrictionCheckQueue;
-import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
@@ -66,7 +64,8 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
         if (header.erasure().isPresent() || self.isErased(session, header)) {
             return;
         }
-        List<EntryKey> entries = keys(header)
+        List<EntryKey> entries = new ChangeKeyFinder(self, session)
+                .keysOf(header)
                 .map(keys -> commit(
                         proposal,
                         loadEntries(proposal),
@@ -148,12 +147,6 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
             proposals.setContentState(proposal.id(), ContentState.DAMAGED);
         }
         return new EntryTable(session).keys(proposal.id());
-    }
-
-    private Optional<SectionKeySet> keys(Header header) {
-        return new SectionKeyTable(session)
-                .find(header.card(), header.section(), header.content().key())
-                .map(SectionKeyTable.SectionKeyRow::keys);
     }
 
     private List<EntryKey> commit(

@@ -60,7 +60,7 @@ record LateReaderPolicy(LocalMember self, SqlSession session, Instant now) {
     /** Returns the items of an identity change that have a later version, if the card has restricted entries. */
     Set<TouchKey> replacedInIdentity(Header header) {
         if (header.section() != Section.IDENTITY
-                || !new RestrictedChangeTable(session).hasMedicalChanges(header.card())) {
+                || !new RestrictedChangeTable(session).hasChanges(header.card(), Section.MEDICAL)) {
             return Set.of();
         }
         ChangeId change = ChangeId.of(header);

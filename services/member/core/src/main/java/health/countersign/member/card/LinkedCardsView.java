@@ -75,6 +75,11 @@ final class LinkedCardsView implements ReviewerCardView {
     }
 
     @Override
+    public boolean isWithheld(FhirReference reference, String referringType) {
+        return own.isWithheld(reference, referringType);
+    }
+
+    @Override
     public Stream<CardEntry> entries(String type) {
         return own.entries(type);
     }

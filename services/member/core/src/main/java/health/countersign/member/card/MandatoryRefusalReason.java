@@ -35,8 +35,9 @@ public enum MandatoryRefusalReason {
     EVIDENCE_MISSING("A prior authorization request is not in one atomic group with valid evidence that only its author"
             + " and its payer can read."),
     ROLE_EXCEEDED("The author's role does not allow it to write this entry, or another organization wrote the entry."),
-    CLAIM_FOREIGN("Only a claim's author, its provider and that provider's billing offices can change or replace the"
-            + " claim, or record money on it. An insurer cannot change another insurer's response."),
+    CLAIM_FOREIGN(
+            "Only a claim's provider and that provider's billing offices can change or replace the claim, or record"
+                    + " the patient's money on it. Only the payer writes its own responses and payments."),
     COVERAGE_FOREIGN("Only the payor of a Coverage can confirm or change it."),
     SECTION_ERASED("The card has been erased, or the change was written before its section was erased."),
     MUST_KEEP("The data cannot be erased yet, because the refusing organization must retain it."

@@ -1,8 +1,10 @@
 package health.countersign.member.card;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.Header;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
@@ -21,19 +23,29 @@ public record MissingBillingEntryDetector(SqlSession session, CardId card) {
                 || new ErasureTable(session)
                         .of(card).stream()
                                 .map(ErasureTable.LatestErasure::section)
-                                .anyMatch(MissingBillingEntryDetector::holdsClaims);
+                                .anyMatch(Section::holdsClaims);
     }
 
-    /** Returns whether the card has a claim, a response or a payment that is not encrypted for this organization. */
+    /**
+     * Returns whether the card has a claim, a response or a payment that is not encrypted for this organization. For a
+     * provider or an office, the relationships of other providers do not count, because their accounts are separate.
+     */
     boolean isWithheldFrom(LocalMember self) {
         return new CardTable(session).parties(card).filter(self::isAmong).isEmpty()
+                // An account can have claims to several payers.
+                || (new PayerAudience(self.epoch()).readsOnlyOwnClaims(self.id())
+                        && new RestrictedChangeTable(session).hasWithheldClaims(card))
                 || new RestrictedChangeTable(session)
                         .of(card).stream()
                                 .flatMap(change -> RestrictedEntryAccess.findHeader(session, change).stream())
-                                .anyMatch(header -> holdsClaims(header.section()) && !self.reads(header));
+                                .anyMatch(header -> header.section().holdsClaims()
+                                        && !self.reads(header)
+                                        && concerns(header, self));
     }
 
-    private static boolean holdsClaims(Section section) {
-        return section == Section.BILLING || section == Section.INSURANCE;
+    private boolean concerns(Header header, LocalMember self) {
+        return header.relationship().stream()
+                .allMatch(
+                        sides -> new RelationshipResolver(self.epoch(), session).isOffice(self.id(), sides.provider()));
     }
 }

@@ -14,7 +14,6 @@ import health.countersign.store.entry.AttachmentTable;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EscrowTable;
 import health.countersign.store.ledger.CardTable;
-import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ProposalTable;
 import java.time.Instant;
 import java.util.List;
@@ -81,7 +80,7 @@ public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
         if (withheld.isEmpty()) {
             return false;
         }
-        Optional<Bytes> index = new SectionKeyTable(session).index(header.card(), header.section());
+        Optional<Bytes> index = new ChangeKeyFinder(self, session).index(header.card(), header.section());
         return index.isEmpty()
                 || new AttachmentTable(session)
                         .committed(file).stream()
@@ -96,6 +95,7 @@ public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
         return self.document().reads(organization, header.section())
                 && new RestrictedEntryAccess(self, session).mayRead(change, organization, now)
                 && (header.readers().contains(organization)
+                        || header.isInRelationship(organization)
                         || new PeerHistoryAccessPolicy(self, session, header.card())
                                 .grantsAccess(change, organization));
     }
@@ -106,6 +106,7 @@ public record PeerAttachmentAccessPolicy(LocalMember self, SqlSession session) {
         }
         // An author that has handed the card over can still recover its own files.
         return header.author().equals(organization)
+                || header.isInRelationship(organization)
                 || new CardTable(session)
                         .expectedParties(header.card())
                         .filter(parties -> self.epoch().isParty(parties, organization))

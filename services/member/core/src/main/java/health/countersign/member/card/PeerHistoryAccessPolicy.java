@@ -59,6 +59,13 @@ public record PeerHistoryAccessPolicy(LocalMember self, SqlSession session, Card
                 .toList();
     }
 
+    /** Returns whether an organization is a party of the card according to the ledger, or has been one. */
+    public boolean isOrWasParty(OrganizationId organization) {
+        return versions(TouchKey.CARD).stream()
+                .flatMap(change -> change.evidence().header().newParties().stream())
+                .anyMatch(parties -> self.epoch().isParty(parties, organization));
+    }
+
     private List<CommittedChange> versions(String name) {
         CommittedChangeTable changes = new CommittedChangeTable(session);
         List<CommittedChange> versions = new ArrayList<>();

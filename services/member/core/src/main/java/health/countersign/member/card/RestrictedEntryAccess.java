@@ -7,6 +7,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
@@ -21,9 +22,9 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
 
     /**
      * Returns whether a change's confidentiality level allows an organization to read the change. A committed
-     * restricted change may be read by its audience, and by the organizations that the patient currently names. A claim
-     * may also be read by all others, except the other insurers and the organizations to which a restriction applies. A
-     * confidential claim may be read only by its audience.
+     * restricted change may be read by its audience, and by the organizations that the patient currently names. Unless
+     * a restriction applies to them, a claim may also be read by its provider's new offices or, without a relationship,
+     * by all except the other insurers. A confidential claim may be read only by its audience.
      */
     public boolean mayRead(Proposal change, OrganizationId organization, Instant now) {
         Header header = change.header();
@@ -57,6 +58,9 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
         if (header.isConfidentialClaim()) {
             return false;
         }
+        if (header.relationship().isPresent()) {
+            return isNewOffice(header, organization, now);
+        }
         return header.isPayerRestricted()
                 ? !new PayerAudience(self.epoch()).readsOnlyOwnClaims(organization)
                         && !CardRestrictions.forAuthor(session, header.card(), now, Set.of())
@@ -64,6 +68,15 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
                 : new ConsentAccessEvaluator(self, session, header.card())
                         .named(header.audience().orElseThrow().level(), now)
                         .containsKey(organization);
+    }
+
+    private boolean isNewOffice(Header header, OrganizationId organization, Instant now) {
+        OrganizationId provider = header.relationship().orElseThrow().provider();
+        // A third member's copy of the provider's profile can be out of date.
+        return (self.id().equals(provider) || self.id().equals(organization))
+                && new RelationshipResolver(self.epoch(), session).isOffice(organization, provider)
+                && !CardRestrictions.forAuthor(session, header.card(), now, Set.of())
+                        .applyTo(organization);
     }
 
     private static boolean touchesOtherSections(Header header) {

@@ -3,17 +3,22 @@ package health.countersign.member.card;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
+import health.countersign.domain.TouchKey;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.relationship.ContinuedEntryFinder;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ReviewerCardView;
+import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.entry.EntryTable.LiveVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.LookupKeyIndex;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +33,9 @@ import java.util.stream.Stream;
  * applied on top of them.
  */
 public final class StoredCardView implements ReviewerCardView {
+    /** The types to which a visit or a bill of another relationship can refer. */
+    private static final Set<String> REFERABLE_TYPES = Set.of("Account", "ChargeItem", "Coverage", "Invoice");
+
     private final LocalMember self;
     private final EntryTable entries;
     private final ParsedEntryCache resources;
@@ -120,6 +128,19 @@ public final class StoredCardView implements ReviewerCardView {
         return RestrictedEntryAccess.findHeader(entries.session(), change)
                 .flatMap(Header::audience)
                 .isPresent();
+    }
+
+    @Override
+    public boolean isWithheld(FhirReference reference, String referringType) {
+        SqlSession session = entries.session();
+        return self.epoch().allows(ProtocolFeature.RELATIONSHIPS)
+                && !ContinuedEntryFinder.isResult(referringType)
+                && reference.type().filter(REFERABLE_TYPES::contains).stream()
+                        .flatMap(type -> new ChangeKeyFinder(self, session)
+                                .index(card, ResourceSectionTable.r4().sectionOf(type)).stream()
+                                        .map(index -> TouchKey.of(index.array(), type + "/" + reference.id())))
+                        .anyMatch(key ->
+                                new TouchVersionTable(session).latest(card, key).isPresent());
     }
 
     @Override

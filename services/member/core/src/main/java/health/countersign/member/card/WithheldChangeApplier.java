@@ -10,6 +10,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.store.bulk.RemovedResourceLog;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentEntryPager;
+import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryKey;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.MissingContentTable;
@@ -78,11 +79,13 @@ public record WithheldChangeApplier(LocalMember self, SqlSession session, Instan
         Header header = change.header();
         CardId card = header.card();
         Set<TouchKey> replaced = header.contentTouches().stream()
-                .filter(touch -> touch.base().isPresent())
+                .filter(touch -> touch.base()
+                        .filter(base -> header.relationship().isEmpty() || new EntryTable(session).contains(base))
+                        .isPresent())
                 .map(Touch::key)
                 .filter(key -> new TouchVersionTable(session).current(card, key).equals(Optional.of(change.id())))
                 .collect(Collectors.toSet());
-        Optional<Bytes> index = new SectionKeyTable(session).index(card, header.section());
+        Optional<Bytes> index = new ChangeKeyFinder(self, session).index(card, header.section());
         if (replaced.isEmpty() || index.isEmpty()) {
             return;
         }

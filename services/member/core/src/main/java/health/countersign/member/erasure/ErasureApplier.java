@@ -7,12 +7,15 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
+import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.ChangeContentEraser;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.HistoryGrantTable;
+import health.countersign.store.ledger.RestrictedChangeTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,6 +38,14 @@ public record ErasureApplier(LocalMember self, SqlSession session) {
                 .filter(other ->
                         sections.stream().anyMatch(section -> epoch.document().reads(other, section)))
                 .toList();
+    }
+
+    /** Returns whether a section has ever had a committed change. Changes with a relationship give it no keys. */
+    boolean wasWritten(CardId card, Section section) {
+        TouchVersionTable touches = new TouchVersionTable(session);
+        return Stream.of(TouchKey.keys(section), TouchKey.erasure(section))
+                        .anyMatch(name -> touches.exists(card, TouchKey.structural(card, name)))
+                || new RestrictedChangeTable(session).hasChanges(card, section);
     }
 
     private Stream<Parties> formerParties(CardId card) {

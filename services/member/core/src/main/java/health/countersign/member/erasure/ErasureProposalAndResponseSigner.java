@@ -133,12 +133,14 @@ public record ErasureProposalAndResponseSigner(LocalMember self, SqlSession sess
         Set<ChangeId> requires = new TreeSet<>();
         requires.add(
                 touches.current(card, TouchKey.structural(card, TouchKey.CARD)).orElseThrow());
-        requires.add(touches.current(card, TouchKey.structural(card, TouchKey.keys(section)))
-                .orElseThrow(() -> new ProblemException(
-                        422,
-                        "nothing-to-erase",
-                        "Nothing to erase",
-                        "No data has been written to this section of the card.")));
+        if (!new ErasureApplier(self, session).wasWritten(card, section)) {
+            throw new ProblemException(
+                    422,
+                    "nothing-to-erase",
+                    "Nothing to erase",
+                    "No data has been written to this section of the card.");
+        }
+        touches.current(card, TouchKey.structural(card, TouchKey.keys(section))).ifPresent(requires::add);
         new ErasureTable(session).of(card).forEach(earlier -> requires.add(earlier.change()));
         TouchKey key = TouchKey.structural(card, TouchKey.erasure(section));
         boolean whole = section == Section.IDENTITY;

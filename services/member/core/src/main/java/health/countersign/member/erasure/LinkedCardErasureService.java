@@ -117,7 +117,7 @@ public record LinkedCardErasureService(LocalMember self, SqlSession session) {
             linked.put("state", committed ? "erased" : "proposed")
                     .put("change", counterpart.get().change().hex());
         } else {
-            boolean written = latest(card, TouchKey.keys(erasure.section())).isPresent();
+            boolean written = new ErasureApplier(self, session).wasWritten(card, erasure.section());
             linked.put("state", written ? "not-erased" : NOTHING_TO_ERASE);
         }
     }

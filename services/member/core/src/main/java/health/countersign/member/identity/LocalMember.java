@@ -240,9 +240,9 @@ public final class LocalMember {
                 && (new ErasureTable(session).cover(header) || new ErasedCopyTable(session).covers(header));
     }
 
-    /** Returns whether a change names this organization as a party, or as a reader that has the patient's consent. */
+    /** Returns whether a change names this organization as a party or a reader by consent, or in its relationship. */
     public boolean isAddressed(Header header) {
-        return isAmong(header.parties()) || header.readers().contains(id);
+        return isAmong(header.parties()) || header.readers().contains(id) || header.isInRelationship(id);
     }
 
     /**

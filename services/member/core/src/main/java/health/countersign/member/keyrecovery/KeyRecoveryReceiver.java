@@ -13,6 +13,7 @@ import health.countersign.domain.KeyId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.ReviewResponse;
+import health.countersign.domain.Section;
 import health.countersign.domain.Wrap;
 import health.countersign.member.card.ChangeRedactor;
 import health.countersign.member.card.CommittedContentApplier;
@@ -34,6 +35,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -201,8 +203,11 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
         if (keyChange.header().audience().isPresent()) {
             new CommittedContentApplier(self, session, now).materialize(keyChange);
         }
-        new ProposalTable(session)
-                .awaitingKeys(requestKey.card(), requestKey.section())
+        // The keys of a relationship can be derived from those of the identity section.
+        Stream.of(Section.values())
+                .filter(section -> section == requestKey.section()
+                        || (requestKey.section() == Section.IDENTITY && section.holdsClaims()))
+                .flatMap(section -> new ProposalTable(session).awaitingKeys(requestKey.card(), section))
                 .forEachOrdered(waiting -> read(waiting, reviewer).ifPresent(importResult.responses()::add));
     }
 

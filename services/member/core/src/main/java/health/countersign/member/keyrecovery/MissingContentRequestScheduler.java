@@ -102,7 +102,7 @@ final class MissingContentRequestScheduler {
         long backoff = RETRY_POLLS.delay(before.attempts());
         retries.put(requestKey, new RetryState(before.attempts() + 1, poll + backoff));
         // The key of a restricted change is sent only with its content, so request that content even if it is stored.
-        Set<ChangeId> restricted = new RestrictedChangeTable(session).of(requestKey.card());
+        Set<ChangeId> restricted = new RestrictedChangeTable(session).withOwnKey(requestKey.card());
         List<ChangeId> contents = ofSection.stream()
                 .filter(missing ->
                         missing.reason() == ContentState.UNAVAILABLE || restricted.contains(missing.change()))

@@ -205,7 +205,7 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
         KeyWrapper wrapper =
                 new KeyWrapper(epoch.document().version(), self.id(), own.get().approval());
         Organization reader = epoch.document().organization(request.reader()).orElseThrow();
-        Set<ChangeId> restricted = new RestrictedChangeTable(session).of(request.card());
+        Set<ChangeId> restricted = new RestrictedChangeTable(session).withOwnKey(request.card());
         int bytes = 0;
         for (ChangeId change : request.contents()) {
             Optional<Bytes> key = restricted.contains(change) && bytes <= MAX_BYTES
@@ -257,7 +257,8 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
                 .map(committed -> committed.evidence().proposal())
                 .filter(committed -> current
                         ? new RestrictedEntryAccess(self, session).mayRead(committed, reader, now)
-                        : wasParty(reader, committed.header())
+                        : (wasParty(reader, committed.header())
+                                        || committed.header().isInRelationship(reader))
                                 && !committed.header().isWithheldFrom(reader))
                 .flatMap(committed -> new RestrictedChangeTable(session).key(change));
     }
@@ -268,7 +269,7 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
      */
     private List<Event> contents(KeyRequest request) {
         List<Event> contents = new ArrayList<>();
-        Set<ChangeId> restricted = new RestrictedChangeTable(session).of(request.card());
+        Set<ChangeId> restricted = new RestrictedChangeTable(session).withOwnKey(request.card());
         int bytes = 0;
         for (ChangeId change : request.contents()) {
             if (bytes > MAX_BYTES) {

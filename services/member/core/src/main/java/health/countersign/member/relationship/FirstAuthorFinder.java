@@ -1,6 +1,7 @@
 package health.countersign.member.relationship;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.card.RestrictedEntryAccess;
@@ -8,7 +9,11 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.VersionHistoryReader;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.PartialCardTable;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the member that has created an entry. It never returns a member that has only corrected the entry. */
 public record FirstAuthorFinder(SqlSession session) {
@@ -24,6 +29,30 @@ public record FirstAuthorFinder(SqlSession session) {
                 .filter(this::isCreation)
                 .or(() -> cited.filter(FirstAuthorFinder::updatesNothing))
                 .map(Header::author);
+    }
+
+    /**
+     * Returns the members that may have recorded a visit. An office cannot read the visit, and knows only the headers
+     * of the cited version and of the changes that it builds on.
+     */
+    Set<OrganizationId> candidatesOfVisit(CardId card, String visit, Optional<Header> cited) {
+        return ofVisit(card, visit, cited).map(Set::of).orElseGet(() -> authorsUpTo(cited));
+    }
+
+    private Set<OrganizationId> authorsUpTo(Optional<Header> latest) {
+        Set<OrganizationId> authors = new HashSet<>();
+        Set<ChangeId> seen = new HashSet<>();
+        Deque<Header> unread = new ArrayDeque<>(latest.stream().toList());
+        while (!unread.isEmpty()) {
+            Header header = unread.remove();
+            authors.add(header.author());
+            header.contentTouches().stream()
+                    .flatMap(touch -> touch.base().stream())
+                    .filter(seen::add)
+                    .flatMap(base -> RestrictedEntryAccess.findHeader(session, base).stream())
+                    .forEach(unread::add);
+        }
+        return authors;
     }
 
     /** Returns whether the change with the oldest stored version of an entry is known to have created the entry. */

@@ -8,7 +8,9 @@ import health.countersign.domain.Header;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Relationship;
 import health.countersign.domain.Role;
+import health.countersign.domain.Section;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.store.engine.SqlSession;
@@ -31,6 +33,8 @@ import java.util.function.Supplier;
  * }</pre>
  */
 public final class RelationshipResolver {
+    private static final List<String> PROVIDER_ELEMENTS = List.of("issuer", "provider", "requestor", "owner");
+
     private final Epoch epoch;
     private final SqlSession session;
     private final ResourceRepository resources;
@@ -51,13 +55,24 @@ public final class RelationshipResolver {
      */
     public Relationship resolve(
             CardId card, JsonNode request, OrganizationId author, Supplier<Optional<OrganizationId>> visitAuthor) {
-        ReferenceLoader loader = new ReferenceLoader(resources, card);
-        JsonNode named = request.path(request.has("issuer") ? "issuer" : "provider");
-        OrganizationId provider = matcherOf(author)
-                .provider(loader.withOrganization(request, named))
-                .or(visitAuthor)
-                .orElse(author);
-        return new Relationship(provider, payer(loader, request, matcherOf(provider)));
+        return withPayer(
+                card,
+                request,
+                namedProvider(card, request, author).or(visitAuthor).orElse(author));
+    }
+
+    /** Returns the provider that a billing or insurance entry names, according to the profile of its author. */
+    public Optional<OrganizationId> namedProvider(CardId card, JsonNode entry, OrganizationId author) {
+        return PROVIDER_ELEMENTS.stream()
+                .filter(entry::has)
+                .findFirst()
+                .map(element -> new ReferenceLoader(resources, card).withOrganization(entry, entry.get(element)))
+                .flatMap(named -> matcherOf(author).provider(named));
+    }
+
+    /** Resolves the payer that an entry names, according to the provider's profile. */
+    public Relationship withPayer(CardId card, JsonNode entry, OrganizationId provider) {
+        return new Relationship(provider, payer(new ReferenceLoader(resources, card), entry, matcherOf(provider)));
     }
 
     private Optional<OrganizationId> payer(ReferenceLoader loader, JsonNode request, MemberMatcher matcher) {
@@ -128,6 +143,14 @@ public final class RelationshipResolver {
      * @param headers supplies the headers of the claim's first and latest versions, oldest first
      */
     public Optional<OrganizationId> payerOf(CardId card, JsonNode claim, Supplier<List<Header>> headers) {
+        Optional<Relationship> signed = epoch.hasRelationships(Section.BILLING)
+                ? headers.get().stream()
+                        .flatMap(header -> header.relationship().stream())
+                        .findFirst()
+                : Optional.empty();
+        if (signed.isPresent()) {
+            return signed.get().payer();
+        }
         PayerStatement statement = PayerStatement.of(claim);
         if (statement.isMarkedOutside()) {
             return Optional.empty();
@@ -155,6 +178,16 @@ public final class RelationshipResolver {
                 .filter(parties::contains)
                 .stream()
                 .toList();
+    }
+
+    /** Returns whether a member is one of a provider's billing offices, on any card. */
+    public boolean isOffice(OrganizationId member, OrganizationId provider) {
+        return !officesOf(provider, List.of(member)).isEmpty();
+    }
+
+    /** Returns whether a member is the provider or one of its billing offices. */
+    public boolean billsFor(OrganizationId member, OrganizationId provider) {
+        return member.equals(provider) || isOffice(member, provider);
     }
 
     /** Returns the only one of some members that does nothing but billing. */

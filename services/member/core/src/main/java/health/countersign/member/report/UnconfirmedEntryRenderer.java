@@ -58,7 +58,9 @@ final class UnconfirmedEntryRenderer {
         AtomicInteger entries = new AtomicInteger();
         new ProposalTable(session)
                 .uncommitted(card)
-                .filter(proposal -> self.isAmong(proposal.header().parties()) && isUndecided(session, proposal))
+                .filter(proposal -> (self.isAmong(proposal.header().parties())
+                                || proposal.header().isInRelationship(self.id()))
+                        && isUndecided(session, proposal))
                 .forEachOrdered(proposal -> {
                     Header header = proposal.header();
                     List<OrganizationId> awaiting = proposal.state() == ProposalState.ENDORSED

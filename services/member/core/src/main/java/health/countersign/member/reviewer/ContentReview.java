@@ -23,6 +23,7 @@ import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.relationship.RelationshipReview;
 import health.countersign.rules.AuthorizationContext;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
@@ -91,16 +92,28 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
                 names,
                 citations.entries(),
                 authorizationContext(header, opened, now));
-        if (new ConfidentialClaimReview(session, header, opened).onlyRestricts(change)) {
-            return new ReviewVerdict(List.of(), List.of());
-        }
         ReviewerCardView card = view(header, change);
-        List<ReviewFinding> foreign = checkOwnership(header, change, card);
-        return foreign.isEmpty() ? rules.review(change, card) : new ReviewVerdict(foreign, List.of());
+        boolean onlyRestricts = new ConfidentialClaimReview(session, header, opened).onlyRestricts(change);
+        List<ReviewFinding> foreign = header.relationship().isPresent()
+                ? checkRelationship(header, change, card)
+                : onlyRestricts ? List.of() : checkOwnership(header, change, card);
+        return foreign.isEmpty() && !onlyRestricts ? rules.review(change, card) : new ReviewVerdict(foreign, List.of());
+    }
+
+    private List<ReviewFinding> checkRelationship(Header header, ProposedChange change, ReviewerCardView card) {
+        RelationshipReview review = new RelationshipReview(self, self.epoch(), session, header, change, card);
+        if (new RelationshipHeaderCheck(self, session).judgesAudience(header) && !review.hasFitAudience()) {
+            return List.of(MandatoryRefusalReason.AUDIENCE_UNFIT.finding());
+        }
+        return IntStream.range(0, change.entries().size())
+                .filter(index -> !review.allows(change.entries().get(index)))
+                .limit(ReviewVerdict.MAX_PER_RULE)
+                .mapToObj(index -> MandatoryRefusalReason.CLAIM_FOREIGN.at("/entries/" + index))
+                .toList();
     }
 
     private List<ReviewFinding> checkOwnership(Header header, ProposedChange change, ReviewerCardView card) {
-        if (!holdsClaims(header)) {
+        if (!header.section().holdsClaims()) {
             return List.of();
         }
         Epoch epoch = self.epoch().at(header.consortium()).orElseGet(self::epoch);
@@ -116,10 +129,6 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
             }
         }
         return List.copyOf(findings);
-    }
-
-    private static boolean holdsClaims(Header header) {
-        return header.section() == Section.BILLING || header.section() == Section.INSURANCE;
     }
 
     /** The lane's epoch counts too, so that an author cannot avoid the rules by naming an earlier one. */
@@ -139,8 +148,12 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
     }
 
     private ReviewerCardView view(Header header, ProposedChange change) {
-        StoredCardView card =
-                StoredCardView.underReview(self, session, resources, header.card(), header.dependencies());
+        // Linked cards share no touches, so the provider must not sign both its own change and a conflicting one.
+        StoredCardView card = header.relationship()
+                        .filter(sides -> sides.provider().equals(self.id()))
+                        .isPresent()
+                ? StoredCardView.underOwnReview(self, session, resources, header.card(), header.dependencies())
+                : StoredCardView.underReview(self, session, resources, header.card(), header.dependencies());
         card.prefetch(change.entries().stream()
                 .flatMap(entry -> Stream.concat(
                         Stream.of(entry.id()),
@@ -148,7 +161,7 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
                                 .map(FoundReference::reference)
                                 .filter(FhirReference::isLocal)
                                 .map(FhirReference::id))));
-        return holdsClaims(header) ? card.withLinkedCards() : card;
+        return header.section().holdsClaims() ? card.withLinkedCards() : card;
     }
 
     private Optional<MandatoryRefusalReason> checkDirectory(Header header, Opened opened) {
@@ -210,6 +223,7 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
         int required = names.size();
         Stream.of(TouchKey.CARD, TouchKey.keys(header.section()))
                 .forEach(name -> names.put(TouchKey.structural(header.card(), name), name));
+        header.relationship().ifPresent(sides -> names.put(sides.touchKey(header.card()), sides.touchName()));
         Map<String, Optional<ChangeId>> touched = new HashMap<>();
         for (Touch touch : header.touches()) {
             String name = names.get(touch.key());
@@ -221,6 +235,8 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
         long structural = Stream.of(TouchKey.CARD, TouchKey.keys(header.section()))
                 .filter(touched::containsKey)
                 .count();
-        return touched.size() - structural == required ? Optional.of(touched) : Optional.empty();
+        return touched.size() - structural - header.relationship().stream().count() == required
+                ? Optional.of(touched)
+                : Optional.empty();
     }
 }

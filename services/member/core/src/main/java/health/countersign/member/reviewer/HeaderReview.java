@@ -17,6 +17,7 @@ import health.countersign.member.card.CardHandoverApplier;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.RestrictionCheck.Violation;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
@@ -38,7 +39,7 @@ import java.util.Optional;
  * The checks on a change that every member can make, even without access to the change's content. They compare the
  * change's header with the committed changes and with earlier proposals in Kafka.
  */
-record HeaderReview(EpochTransactionRules context, SqlSession session) {
+record HeaderReview(LocalMember self, EpochTransactionRules context, SqlSession session) {
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
     /**
@@ -56,6 +57,11 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
         checkRequirements(header).ifPresent(reason -> findings.add(reason.finding()));
         checkRestrictions(header, now).ifPresent(reason -> findings.add(reason.finding()));
         checkBases(header).ifPresent(reason -> findings.add(reason.finding()));
+        if (context.epoch().mayRespond(header, self.id())) {
+            new RelationshipHeaderCheck(self, session)
+                    .findViolation(context.epoch(), header)
+                    .ifPresent(reason -> findings.add(reason.finding()));
+        }
         return findings;
     }
 
@@ -74,9 +80,7 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
         if (context.epoch().allows(ProtocolFeature.ERASURE) && new ErasureTable(session).cover(header)) {
             return Optional.of(MandatoryRefusalReason.SECTION_ERASED);
         }
-        boolean entitled = context.epoch().mayWrite(header.author(), header.card(), header.section())
-                && context.epoch().isParty(header.parties(), header.author());
-        if (!entitled) {
+        if (!context.epoch().mayWrite(header)) {
             return Optional.of(MandatoryRefusalReason.AUTHOR_NOT_ENTITLED);
         }
         try {
@@ -102,18 +106,22 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
                 && !RestrictedEntryAccess.touchesOnlyOwnEntries(session, header)) {
             return Optional.of(MandatoryRefusalReason.RESTRICTED_ENTRY_FOREIGN);
         }
-        if (header.isPayerRestricted() && !hasValidPayerAudience(header)) {
-            return Optional.of(MandatoryRefusalReason.AUDIENCE_UNFIT);
-        }
-        if (header.isConfidentialClaim()
-                && !context.epoch()
-                        .at(header.consortium())
-                        .orElseGet(context::epoch)
-                        .readers(header.section(), header.parties())
-                        .containsAll(header.audience().orElseThrow().members())) {
+        if (header.relationship().isEmpty() && !hasValidClaimAudience(header)) {
             return Optional.of(MandatoryRefusalReason.AUDIENCE_UNFIT);
         }
         return restrictionViolation(header, now).map(violation -> MandatoryRefusalReason.RESTRICTION_VIOLATED);
+    }
+
+    private boolean hasValidClaimAudience(Header header) {
+        if (header.isPayerRestricted()) {
+            return hasValidPayerAudience(header);
+        }
+        return !header.isConfidentialClaim()
+                || context.epoch()
+                        .at(header.consortium())
+                        .orElseGet(context::epoch)
+                        .readers(header.section(), header.parties())
+                        .containsAll(header.audience().orElseThrow().members());
     }
 
     /**
@@ -206,7 +214,8 @@ record HeaderReview(EpochTransactionRules context, SqlSession session) {
     private boolean sectionHasKeys(Header header) {
         TouchKey keys = TouchKey.structural(header.card(), TouchKey.keys(header.section()));
         TouchVersionTable touches = new TouchVersionTable(session);
-        return header.startsSection()
+        return !context.epoch().needsSectionKeys(header)
+                || header.startsSection()
                 || touches.exists(header.card(), keys)
                 || header.dependencies().stream().anyMatch(need -> touches.isPending(header.card(), keys, need));
     }

@@ -121,9 +121,7 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
         boolean isRefused = Confidentiality.NORMAL.appliesTo(header.section())
                 && header.audience().isPresent()
                 && restrictions.apply(header.card()).pauseIndefinitely(epoch, header.parties())
-                && new SettlementPolicy(self, epoch, session, header.card())
-                        .keepersOfSettledClaims(header.author(), resources, citations)
-                        .isEmpty();
+                && !new SettlementPolicy(self, epoch, session, header.card()).allows(header, resources, citations);
         return isRefused ? Optional.of(Violation.PAUSED) : Optional.empty();
     }
 

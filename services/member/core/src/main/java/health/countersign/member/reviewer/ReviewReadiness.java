@@ -3,6 +3,7 @@ package health.countersign.member.reviewer;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Section;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
@@ -65,7 +66,14 @@ enum ReviewReadiness {
                 && self.reads(need.section())
                 && !new EntryTable(session).contains(need.change())
                 && (need.section() == Section.IDENTITY
-                        || new ReviewResponseTable(session).own(need.change()).isEmpty());
+                        || new ReviewResponseTable(session).own(need.change()).isEmpty())
+                && !isOfOtherRelationship(self, session, need);
+    }
+
+    private static boolean isOfOtherRelationship(LocalMember self, SqlSession session, Summary need) {
+        return RestrictedEntryAccess.findHeader(session, need.change())
+                .filter(header -> header.relationship().isPresent() && header.isWithheldFrom(self.id()))
+                .isPresent();
     }
 
     private static boolean hasPatient(SqlSession session, CardId card) {

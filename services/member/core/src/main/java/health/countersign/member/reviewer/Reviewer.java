@@ -133,7 +133,7 @@ public final class Reviewer {
                     ? previous
                     : signer.signAgain(session, epochContext.epoch(), header, previous.get());
         }
-        HeaderReview review = new HeaderReview(epochContext, session);
+        HeaderReview review = new HeaderReview(self, epochContext, session);
         if (!isReviewer(header) || review.isOvertaken(header, clock.instant())) {
             return Optional.empty();
         }
@@ -193,7 +193,7 @@ public final class Reviewer {
             new CommittedContentApplier(self, session, clock.instant()).materialize(proposal);
             return respondAfterCommit(session, proposal, content);
         }
-        HeaderReview review = new HeaderReview(epochContext(session, header), session);
+        HeaderReview review = new HeaderReview(self, epochContext(session, header), session);
         List<ReviewFinding> findings = review.review(header, appended, clock.instant());
         store(session, prepared, ProposalState.PENDING, content);
         if (hasEnded(new ProposalTable(session), proposal) || review.isOvertaken(header, clock.instant())) {
@@ -286,7 +286,7 @@ public final class Reviewer {
             return respond(session, proposal, ReviewScope.CONTENT, refusal(damaged.reason()));
         }
         ContentDecryptionResult.Opened opened = (ContentDecryptionResult.Opened) result;
-        if (!self.isAmong(proposal.header().parties())) {
+        if (!self.isAmong(proposal.header().parties()) && !proposal.header().isInRelationship(self.id())) {
             // This organization only reads the card with the patient's consent, and has no say in its changes. It
             // therefore neither approves nor refuses the change, and imports the content only after the commit.
             return Optional.empty();
@@ -468,9 +468,8 @@ public final class Reviewer {
     }
 
     /**
-     * Returns whether this organization reviews the change. Every organization that shares the card reviews it, except
-     * the change's author. Not every review counts toward the outcome: the section's approval policy determines which
-     * ones do.
+     * Returns whether this organization reviews the change. The parties of the card, or the members of the change's
+     * relationship, review it, except its author. The endorsement policy determines which reviews count.
      */
     private boolean isReviewer(Header header) {
         return self.epoch().mayRespond(header, self.id());

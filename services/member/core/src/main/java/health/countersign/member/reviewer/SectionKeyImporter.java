@@ -9,6 +9,7 @@ import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
+import health.countersign.member.card.ChangeKeyFinder;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.ErasureTable;
@@ -84,6 +85,11 @@ record SectionKeyImporter(LocalMember self, SqlSession session, Map<Wrap, Bytes>
      * conflicts with earlier changes would go undetected.
      */
     private boolean keepsIndex(Header header, SectionKeySet received) {
+        if (self.epoch().at(header.consortium()).orElseGet(self::epoch).hasRelationships(header.section())) {
+            return followsOpenErasure(header)
+                    || new ChangeKeyFinder(self, session)
+                            .index(header.card(), header.section()).stream().allMatch(received.index()::equals);
+        }
         return followsOpenErasure(header)
                 || header.structuralTouch(TouchKey.keys(header.section()))
                         .flatMap(Touch::base)

@@ -5,6 +5,7 @@ import health.countersign.domain.BoundedMap;
 import health.countersign.domain.CardId;
 import health.countersign.domain.CardSequenceNumber;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.ChangeOrigin;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.MutableLaneState;
 import health.countersign.domain.Parties;
@@ -203,6 +204,11 @@ final class LaneStateCache {
         @Override
         public boolean committed(ChangeId change) {
             return committed.computeIfAbsent(change, stored::committed);
+        }
+
+        @Override
+        public Optional<ChangeOrigin> origin(ChangeId change) {
+            return stored.origin(change);
         }
 
         @Override

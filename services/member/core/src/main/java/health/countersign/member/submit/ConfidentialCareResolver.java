@@ -14,8 +14,10 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.billing.ConfidentialCare;
+import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.billing.UniquenessKeyBuilder;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -28,6 +30,7 @@ import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.TouchVersionTable;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -149,8 +152,22 @@ public final class ConfidentialCareResolver {
         return Stream.concat(submitted, Stream.concat(onCard, elsewhere).flatMap(this::ofChange));
     }
 
-    /** Finds the latest claim for the same care. Its header suffices, even if its content is withheld. */
+    /** Finds the claims for the same care. A provider and its offices read all of that provider's claims. */
     private Stream<ConfidentialCare> ofSameCare(JsonNode claim) {
+        Set<String> billed = UniquenessKeyBuilder.of(claim, FhirReference::type);
+        Stream<ConfidentialCare> readable = billed.isEmpty() || !self.epoch().hasRelationships(Section.BILLING)
+                ? Stream.empty()
+                : StoredCardView.forAuthor(self, session, new ParsedEntryCache(), submission.card())
+                        .entries("Claim", UniquenessKeyBuilder.careIds(billed))
+                        .filter(other -> !Collections.disjoint(
+                                UniquenessKeyBuilder.of(other.resource(), FhirReference::type), billed))
+                        .flatMap(other -> other.version().stream())
+                        .flatMap(this::ofChange);
+        return Stream.concat(readable, ofLatestFact(claim));
+    }
+
+    /** Without a relationship, the header of the latest claim for the same care suffices, even if it is withheld. */
+    private Stream<ConfidentialCare> ofLatestFact(JsonNode claim) {
         List<TouchKey> keys = new SectionKeyTable(session)
                 .index(submission.card(), Section.BILLING).stream()
                         .flatMap(index -> UniquenessKeyBuilder.of(claim, FhirReference::type).stream()

@@ -28,7 +28,8 @@ public final class MixedAudienceProblem {
                         422,
                         "payers-mixed",
                         "Change cannot be limited to its payer",
-                        "The entries concern different payers. Submit a separate change for each payer.")
+                        "The entries concern different payers or providers, or one of them is a Coverage, which all"
+                                + " parties read. Submit a separate change for each.")
                 .with(Map.of(PARTS, parts))
                 .exception();
     }

@@ -7,6 +7,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.UnsatisfiablePolicyException;
+import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -38,6 +39,11 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
                         .expectedParties(submission.card())
                         .orElseThrow(DependencyPendingException::card);
         Section section = submission.section();
+        if (submission.needsRelationship(epoch)) {
+            requireCurrentOrFormerParty(session, submission, parties);
+            requireNotErased(session, submission.card());
+            return parties;
+        }
         if (!epoch.isLimitedWriter(self.id(), section) || !epoch.isParty(parties, self.id())) {
             requireWriter(self, epoch, section, parties);
         }
@@ -51,6 +57,14 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
         }
         submission.handover().ifPresent(handover -> require(session, submission.card(), handover));
         return parties;
+    }
+
+    private void requireCurrentOrFormerParty(SqlSession session, Submission submission, Parties parties) {
+        boolean knowsCard = epoch.isParty(parties, self.id())
+                || new PeerHistoryAccessPolicy(self, session, submission.card()).isOrWasParty(self.id());
+        if (!knowsCard || !epoch.document().reads(self.id(), submission.section())) {
+            throw forbidden(self, submission.section());
+        }
     }
 
     private Parties requireCheck(SqlSession session, Submission submission) {
@@ -76,9 +90,12 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
      */
     public static void requireWriter(LocalMember self, Epoch epoch, Section section, Parties parties) {
         if (!epoch.document().writes(self.id(), section) || !epoch.isParty(parties, self.id())) {
-            throw Problems.forbidden(
-                    self.id() + " is not allowed to write to the " + section + " section of this card.");
+            throw forbidden(self, section);
         }
+    }
+
+    private static ProblemException forbidden(LocalMember self, Section section) {
+        return Problems.forbidden(self.id() + " is not allowed to write to the " + section + " section of this card.");
     }
 
     /** Rejects the request if the whole card is erased. */
@@ -127,7 +144,7 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
         }
     }
 
-    private static ProblemException unsatisfiable(String detail) {
+    static ProblemException unsatisfiable(String detail) {
         return new ProblemException(422, "policy-unsatisfiable", "Approval policy cannot be satisfied", detail);
     }
 }

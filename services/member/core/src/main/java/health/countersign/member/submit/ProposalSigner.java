@@ -18,7 +18,9 @@ import health.countersign.domain.Nonce;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.Section;
+import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.Relationship;
+import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
@@ -28,6 +30,7 @@ import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.RestrictionCheck;
+import health.countersign.member.submit.RelationshipSelector.Selection;
 import health.countersign.member.submit.SectionKeyResolver.ResolvedKeys;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -112,7 +115,11 @@ public record ProposalSigner(
     private Draft draft(SqlSession session, Submission requested) {
         Submission submission =
                 new DerivedConsentPlanner(self, session, requested.card(), clock.instant()).complete(requested);
-        Set<String> facts = dependencies(session, submission).facts();
+        Epoch epoch = self.epochContext(session, self.lane(submission.card())).epoch();
+        // In a relationship, all concurrent changes conflict, and the touch of a fact would be shared with competitors.
+        Set<String> facts = submission.needsRelationship(epoch)
+                ? Set.of()
+                : dependencies(session, submission).facts();
         Content content = Content.of(submission.reason(), submission.entries(), facts, submission.citations());
         return new Draft(
                 submission,
@@ -137,36 +144,65 @@ public record ProposalSigner(
         SubmissionDependencyResolver dependencies = dependencies(session, submission);
         Set<ChangeId> requires = dependencies.requires(complete);
         previous.ifPresent(requires::add);
-        dependencies.requireBasesTouched(Set.copyOf(draft.content().facts()));
+        dependencies.requireBasesTouched(dependencies.facts());
         Instant now = clock.instant();
-        List<OrganizationId> readers = dependencies.readers(epoch, parties, now, requires);
+        Optional<Selection> selection = RelationshipSelector.select(epoch, dependencies, parties, now);
+        List<OrganizationId> readers =
+                selection.isPresent() ? List.of() : dependencies.readers(epoch, parties, now, requires);
         KeyWrapper wrapper = new KeyWrapper(epoch.document().version(), self.id(), own.approval());
-        SectionKeyResolver sections = new SectionKeyResolver(session, epoch, wrapper, card);
-        ResolvedKeys resolved = sections.resolve(submission.section(), parties, readers);
+        SectionKeyResolver sections = new SectionKeyResolver(self, session, epoch, wrapper, card);
+        ResolvedKeys resolved = selection.isPresent()
+                ? sections.ofRelationship(submission.section())
+                : sections.resolve(submission.section(), parties, readers);
         Optional<RestrictedChangeKey> restricted = level.map(of -> new ChangeAudience(
                         of, dependencies.audience(epoch, epoch.withReaders(parties, readers), of, now, requires)))
+                .or(() -> selection.map(Selection::audience))
                 .or(() -> claimAudience(epoch, dependencies, parties, readers, now))
                 .map(audience -> RestrictedChangeKey.generate(
                         audience.level(), audience.members(), card, submission.section(), resolved.keys(), wrapper));
-        HeaderExtensions extensions = extensions(submission, readers, group, restricted, resolved.keys(), epoch);
+        HeaderExtensions extensions = new HeaderExtensions(
+                submission.handover(),
+                readers,
+                group,
+                Optional.empty(),
+                restricted.map(RestrictedChangeKey::audience),
+                RestrictionCheck.statedIn(submission.resources(), resolved.keys(), epoch),
+                selection.map(Selection::relationship));
         Header header = header(dependencies, draft, parties, resolved, requires, extensions);
         requireAllowed(session, epoch, header, submission, resolved.keys());
+        return seal(sections, own, header, draft, resolved, restricted);
+    }
+
+    /** Encrypts, signs and stores a change. */
+    private OutboxRecord seal(
+            SectionKeyResolver sections,
+            OnlinePrivateKeys own,
+            Header header,
+            Draft draft,
+            ResolvedKeys resolved,
+            Optional<RestrictedChangeKey> restricted) {
+        SqlSession session = sections.session();
         List<Wrap> wraps = new ArrayList<>(resolved.wraps());
         restricted.ifPresent(key -> wraps.addAll(key.wraps()));
-        submission.handover().ifPresent(handover -> wraps.addAll(sections.indexKeys(parties, handover)));
+        header.handover().ifPresent(handover -> wraps.addAll(sections.indexKeys(header.parties(), handover)));
         byte[] contentKey = resolved.keys().contentKey(restricted.map(RestrictedChangeKey::secret));
-        byte[] plain = plaintext(epoch, draft.content());
-        ProposalSubmitted signed = encryptAndSign(own, header, plain, contentKey, wrapper.sign(wraps));
+        byte[] plain = plaintext(sections.epoch(), draft.content());
+        ProposalSubmitted signed = encryptAndSign(
+                own, header, plain, contentKey, sections.wrapper().sign(wraps));
         restricted.ifPresent(key -> key.store(session, signed.proposal().id()));
         return store(session, signed, draft.content(), CompressedContentCodec.isCompressed(plain), resolved.keys());
     }
 
+    /** Selects the readers of a claim until the consortium has enabled {@link ProtocolFeature#RELATIONSHIPS}. */
     private Optional<ChangeAudience> claimAudience(
             Epoch epoch,
             SubmissionDependencyResolver context,
             Parties parties,
             List<OrganizationId> readers,
             Instant now) {
+        if (epoch.hasRelationships(context.submission().section())) {
+            return Optional.empty();
+        }
         Optional<ChangeAudience> ordinary = new ConfidentialAudienceSelector(epoch, context, now)
                 .select(parties)
                 .or(() -> new PayerAudienceSelector(epoch, context, false)
@@ -193,22 +229,6 @@ public record ProposalSigner(
                         content.citations().size()));
     }
 
-    private static HeaderExtensions extensions(
-            Submission submission,
-            List<OrganizationId> readers,
-            List<Digest> group,
-            Optional<RestrictedChangeKey> restricted,
-            SectionKeySet keys,
-            Epoch epoch) {
-        return new HeaderExtensions(
-                submission.handover(),
-                readers,
-                group,
-                Optional.empty(),
-                restricted.map(RestrictedChangeKey::audience),
-                RestrictionCheck.statedIn(submission.resources(), keys, epoch));
-    }
-
     /** Returns the header of a change, without the digest of its ciphertext. */
     private Header header(
             SubmissionDependencyResolver dependencies,
@@ -223,16 +243,18 @@ public record ProposalSigner(
         Optional<ChangeId> opening = opening(dependencies.session(), submission.card());
         NavigableSet<ChangeId> required = new TreeSet<>(requires);
         Stream.of(opening, resolved.latest()).flatMap(Optional::stream).forEach(required::add);
+        List<Touch> structural = structural(submission, resolved, opening);
+        extensions
+                .relationship()
+                .ifPresent(sides -> structural.add(relationshipTouch(
+                        dependencies, sides, extensions.audience().orElseThrow())));
         return new Header(
                 epoch.document().version(),
                 submission.card(),
                 submission.section(),
                 self.id(),
                 parties,
-                dependencies.touches(
-                        resolved.keys(),
-                        Set.copyOf(draft.content().facts()),
-                        structural(submission, resolved, opening)),
+                dependencies.touches(resolved.keys(), Set.copyOf(draft.content().facts()), structural),
                 List.copyOf(required),
                 draft.commitment(),
                 new ContentReference(Digest.of(EMPTY), resolved.keys().sectionKeyId()),
@@ -242,18 +264,30 @@ public record ProposalSigner(
                 extensions);
     }
 
+    /** Builds only on the pending changes of this change's readers, so that nobody else can hold it up. */
+    private static Touch relationshipTouch(
+            SubmissionDependencyResolver dependencies, Relationship relationship, RestrictedAudience audience) {
+        SqlSession session = dependencies.session();
+        CardId card = dependencies.submission().card();
+        TouchKey key = relationship.touchKey(card);
+        return new Touch(
+                key,
+                new TouchVersionTable(session)
+                        .latest(
+                                card,
+                                key,
+                                pending -> new ProposalTable(session)
+                                        .summary(pending)
+                                        .filter(summary -> audience.members().contains(summary.author()))
+                                        .isPresent()));
+    }
+
     private void requireAllowed(
             SqlSession session, Epoch epoch, Header header, Submission submission, SectionKeySet keys) {
         new SubmissionRestrictionGuard(self, epoch, session, clock.instant()).require(header, submission);
         new LimitedWriterCheck(epoch, self.id()).require(session, header, submission.resources(), keys);
         new RequestEvidenceCheck(epoch, session, header).require(submission.entries(), submission.resources(), keys);
-        if (header.audience().isPresent() && header.section() == Section.MEDICAL) {
-            labels.review(
-                    header,
-                    submission,
-                    keys,
-                    StoredCardView.underOwnReview(self, session, resources, header.card(), header.dependencies()));
-        }
+        new OwnChangeReview(self, epoch, session, resources, labels).require(header, submission, keys);
     }
 
     private static String policy(Epoch epoch, Submission submission) {

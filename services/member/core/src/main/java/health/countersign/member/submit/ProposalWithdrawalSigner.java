@@ -62,7 +62,8 @@ public record ProposalWithdrawalSigner(LocalMember self, SqlSession session) {
         ProposalTable proposals = new ProposalTable(session);
         StoredProposal last = proposals
                 .find(change)
-                .filter(stored -> self.isAmong(stored.header().parties()))
+                .filter(stored -> self.isAmong(stored.header().parties())
+                        || stored.header().isInRelationship(self.id()))
                 .orElseThrow(Problems::notFound);
         while (last.replacedBy().isPresent()) {
             last = proposals.find(last.replacedBy().get()).orElseThrow();

@@ -7,7 +7,9 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.member.card.ChangeKeyFinder;
 import health.countersign.member.card.ContentDecryptionResult;
+import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
@@ -30,7 +32,7 @@ import java.util.stream.Collectors;
  *
  * <p>The result is empty if an unrelated change has modified the same data since the first attempt.
  */
-record ResubmissionBaseResolver(SqlSession session, Header header) {
+record ResubmissionBaseResolver(LocalMember self, SqlSession session, Header header) {
     /**
      * Returns the base versions for a resubmitted proposal, that is, the versions that it will replace. The map leads
      * from each modified item, such as {@code Type/id}, to the change that last wrote it, if any. Returns empty if an
@@ -62,6 +64,9 @@ record ResubmissionBaseResolver(SqlSession session, Header header) {
      */
     private Optional<SectionKeySet> keys() {
         CardId card = header.card();
+        if (self.epoch().hasRelationships(header.section())) {
+            return new ChangeKeyFinder(self, session).relationshipKeys(card, header.section());
+        }
         return new TouchVersionTable(session)
                 .latest(card, TouchKey.structural(card, TouchKey.keys(header.section())))
                 .flatMap(keyChange -> new SectionKeyTable(session).of(card, header.section(), keyChange))

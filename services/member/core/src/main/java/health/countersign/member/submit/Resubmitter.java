@@ -12,6 +12,7 @@ import health.countersign.member.card.CardHandoverApplier;
 import health.countersign.member.card.ChangeContentDecryptor;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.ContentDecryptionResult;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.platform.http.ProblemException;
@@ -35,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Resubmits this organization's proposals that failed only because of timing. A proposal is resubmitted if one of these
@@ -43,6 +46,7 @@ import java.util.Set;
  * <ul>
  *   <li>The proposal or one of its dependencies expired.
  *   <li>Another change created the section's keys first.
+ *   <li>Another change took its place in its relationship, or its predecessor there failed.
  *   <li>A new epoch started.
  *   <li>The card's parties changed.
  *   <li>A consent ended.
@@ -51,6 +55,14 @@ import java.util.Set;
  * <p>Changes that must be committed together are resubmitted together.
  */
 public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource clock, Tracer tracer) {
+    /** The refusals that concern only the order of changes. */
+    private static final Set<String> ORDER_REFUSALS = Stream.of(
+                    MandatoryRefusalReason.STALE_BASE,
+                    MandatoryRefusalReason.UNKNOWN_BASE,
+                    MandatoryRefusalReason.REQUIREMENT_REJECTED,
+                    MandatoryRefusalReason.UNKNOWN_REQUIREMENT)
+            .map(reason -> reason.finding().code())
+            .collect(Collectors.toSet());
     /**
      * Resubmits a proposal that has just failed. If the proposal belongs to an atomic group, the whole group is
      * resubmitted. Returns the new proposals, or an empty list if a dependency is not available.
@@ -149,6 +161,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     private boolean cameTooLate(SqlSession session, StoredProposal stored) {
         Header header = stored.header();
         return lostItsKeys(session, stored)
+                || lostItsPlace(session, stored)
                 || isOvertaken(session, stored)
                 || (stored.isRefused()
                         && new ConsentAccessEvaluator(self, session, header.card())
@@ -170,6 +183,23 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         return unopposed
                 && (self.epochContext(session, self.lane(header.card())).epoch().invalidates(header)
                         || CardHandoverApplier.hasOutdatedParties(session, header));
+    }
+
+    /** The resubmission fails like any other if the change that came first has written the same entries. */
+    private static boolean lostItsPlace(SqlSession session, StoredProposal stored) {
+        return stored.state() == ProposalState.REJECTED
+                && stored.header()
+                        .relationshipTouch()
+                        .filter(touch -> !touch.base()
+                                .equals(new TouchVersionTable(session)
+                                        .latest(stored.header().card(), touch.key())))
+                        .isPresent()
+                && new ReviewResponseTable(session)
+                        .of(stored.change()).stream()
+                                .allMatch(response -> response.fold(
+                                        _ -> true,
+                                        refusal -> refusal.reasons().stream()
+                                                .allMatch(reason -> ORDER_REFUSALS.contains(reason.code()))));
     }
 
     private static boolean lostItsKeys(SqlSession session, StoredProposal stored) {
@@ -212,7 +242,8 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                 || !(result instanceof ContentDecryptionResult.Opened opened)) {
             return Optional.empty();
         }
-        Optional<Map<String, Optional<ChangeId>>> bases = new ResubmissionBaseResolver(session, header).of(opened);
+        Optional<Map<String, Optional<ChangeId>>> bases =
+                new ResubmissionBaseResolver(self, session, header).of(opened);
         // Do not resubmit a proposal that has been overtaken since its first attempt. That is the case if another
         // change has modified the same data. For a handover, it is also the case if another change has already replaced
         // the card's parties.

@@ -14,6 +14,8 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
+import health.countersign.member.card.ChangeKeyFinder;
+import health.countersign.member.identity.LocalMember;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
@@ -45,7 +47,7 @@ import java.util.Set;
  * <p>As a result, a former member or an attacker with a stolen key cannot read changes that are written after the key
  * is replaced. Likewise, a new reader cannot read changes that were written before.
  */
-record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, CardId card) {
+record SectionKeyResolver(LocalMember self, SqlSession session, Epoch epoch, KeyWrapper wrapper, CardId card) {
 
     /**
      * The keys with which a change is encrypted.
@@ -80,10 +82,27 @@ record SectionKeyResolver(SqlSession session, Epoch epoch, KeyWrapper wrapper, C
             return new ResolvedKeys(keys.orElseThrow(DependencyPendingException::card), List.of(), latest);
         }
         Optional<Bytes> index = usable.map(started -> keys.map(SectionKeySet::index)
-                .or(() -> new SectionKeyTable(session).index(card, section))
-                .orElseThrow(DependencyPendingException::card));
+                        .or(() -> new SectionKeyTable(session).index(card, section))
+                        .orElseThrow(DependencyPendingException::card))
+                .or(() -> epoch.hasRelationships(section)
+                        ? Optional.of(ofRelationship(section).keys().index())
+                        : Optional.empty());
         NewSectionKeys fresh = NewSectionKeys.generate(epoch, card, section, addressees, wrapper, index);
         return new ResolvedKeys(fresh.keys(), fresh.unsignedWraps(), latest);
+    }
+
+    /**
+     * Returns the keys for a change with a relationship, which never introduces any.
+     *
+     * @throws DependencyPendingException if this organization has not received the card's keys yet
+     */
+    ResolvedKeys ofRelationship(Section section) {
+        return new ResolvedKeys(
+                new ChangeKeyFinder(self, session)
+                        .relationshipKeys(card, section)
+                        .orElseThrow(DependencyPendingException::card),
+                List.of(),
+                Optional.empty());
     }
 
     /**

@@ -1,26 +1,18 @@
 package health.countersign.member.submit;
 
-import health.countersign.consortium.keys.SectionKeySet;
-import health.countersign.domain.ChangeId;
 import health.countersign.domain.Confidentiality;
-import health.countersign.domain.Header;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.Section;
-import health.countersign.domain.Touch;
-import health.countersign.domain.TouchKey;
 import health.countersign.member.billing.ConfidentialCare;
 import health.countersign.platform.http.ProblemException;
-import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.RuleSet;
 import health.countersign.rules.resource.SecurityLabels;
-import health.countersign.store.content.Content;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Decides whether a submission becomes a restricted change, and reviews such a change before it is signed. Other
@@ -74,24 +66,7 @@ public record SecurityLabelPolicy(RuleSet rules) {
      *
      * @throws ProblemException if a rule refuses the change
      */
-    void review(Header header, Submission submission, SectionKeySet keys, ReviewerCardView card) {
-        Map<TouchKey, Optional<ChangeId>> bases =
-                header.touches().stream().collect(Collectors.toMap(Touch::key, Touch::base));
-        Map<String, Optional<ChangeId>> touches = Stream.concat(
-                        submission.entries().stream().map(Content.Entry::name), submission.facts().stream())
-                .collect(Collectors.toMap(name -> name, name -> bases.get(keys.touch(name))));
-        List<CardEntry> entries = submission.resources().stream()
-                .map(resource -> CardEntry.proposed(resource, header.section()))
-                .toList();
-        ProposedChange change = new ProposedChange(
-                header.card(),
-                header.section(),
-                header.author(),
-                submission.reason(),
-                entries,
-                touches,
-                List.of(),
-                Optional.empty());
+    void review(ProposedChange change, ReviewerCardView card) {
         List<ReviewFinding> refusals = rules.review(change, card).refusals();
         if (!refusals.isEmpty()) {
             Map<String, String> catalog = rules.catalog();
@@ -99,9 +74,10 @@ public record SecurityLabelPolicy(RuleSet rules) {
                     .map(finding ->
                             "%s at '%s': %s".formatted(finding.code(), finding.pointer(), catalog.get(finding.code())))
                     .collect(Collectors.joining(" "));
+            // A billing client gets the same code as from a reviewer.
             throw new ProblemException(
                     422,
-                    "restricted-change-refused",
+                    change.section().holdsClaims() ? refusals.getFirst().code() : "restricted-change-refused",
                     "Restricted change refused",
                     "This organization's review rules refuse the restricted change. " + reasons);
         }

@@ -5,12 +5,19 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Citation;
 import health.countersign.domain.DisclosableField;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
+import health.countersign.domain.Relationship;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.billing.BilledCare;
+import health.countersign.member.billing.ConfidentialCare;
+import health.countersign.rules.CardEntry;
+import health.countersign.rules.ProposedChange;
+import health.countersign.rules.resource.DisclosedEntryFields;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.content.Content;
 import java.time.Duration;
@@ -82,6 +89,20 @@ public record Submission(
 
     public List<Citation> citations() {
         return care.citations();
+    }
+
+    /** Returns whether the submission becomes a change with a {@link Relationship}. */
+    boolean needsRelationship(Epoch epoch) {
+        return epoch.hasRelationships(section) && resources.stream().anyMatch(ConfidentialCare::canCover);
+    }
+
+    /** Returns the submission as input to the review rules. See {@link ProposedChange} for the parameters. */
+    ProposedChange asProposed(
+            OrganizationId author, Map<String, Optional<ChangeId>> touches, List<DisclosedEntryFields> cited) {
+        List<CardEntry> proposed = resources.stream()
+                .map(resource -> CardEntry.proposed(resource, section))
+                .toList();
+        return new ProposedChange(card, section, author, reason, proposed, touches, cited, Optional.empty());
     }
 
     /** Returns the names of the entries, as {@code Type/id}. */

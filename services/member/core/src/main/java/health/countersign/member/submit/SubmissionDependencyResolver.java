@@ -5,6 +5,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.DisclosableField;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
@@ -14,6 +15,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.card.ConsentAccessEvaluator;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problem;
@@ -61,6 +63,14 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
         return facts;
     }
 
+    /** Returns the header of the change from which the submission cites an entry. */
+    Optional<Header> citedHeader(FhirReference entry) {
+        return submission.citations().stream()
+                .filter(citation -> Submission.shows(citation, entry))
+                .findFirst()
+                .flatMap(citation -> RestrictedEntryAccess.findHeader(session, citation.change()));
+    }
+
     private Optional<String> typeOf(FhirReference reference) {
         return reference
                 .type()
@@ -102,7 +112,11 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
                 .map(found -> found.reference().id()));
         for (int i = 0; i < references.size(); i++) {
             String pointer = "/entries/" + i;
-            references.get(i).forEach(found -> require(found, pointer, needed, complete));
+            String type = submission.entries().get(i).type();
+            references.get(i).stream()
+                    .filter(found ->
+                            card.stored(found.reference()).isPresent() || !card.isWithheld(found.reference(), type))
+                    .forEach(found -> require(found, pointer, needed, complete));
         }
         needed.removeIf(new CommittedChangeTable(session)::isCommitted);
         needed.addAll(submission.requires());

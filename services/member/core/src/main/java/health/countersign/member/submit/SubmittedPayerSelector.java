@@ -51,7 +51,7 @@ final class SubmittedPayerSelector {
         if (stored.isPresent() && (statement.isEmpty() || namesSamePayer(statement, stored.get()))) {
             return ofStored(stored.get());
         }
-        requireKnownMember(statement);
+        requireKnownMember(epoch, statement);
         Optional<OrganizationId> payer = resolver.resolve(
                         context.submission().card(), request, context.self().id(), () -> visitAuthor(request))
                 .payer()
@@ -98,7 +98,22 @@ final class SubmittedPayerSelector {
         return statement.namesSamePayerAs(PayerStatement.of(FhirJsonCodec.read(stored.body())));
     }
 
-    private void requireKnownMember(PayerStatement statement) {
+    /**
+     * Refuses a new request that its payer would wait for in vain, so that a typo or a missing profile loses no claim.
+     *
+     * @param payer the member that the statement resolves to
+     */
+    static void requireAddressable(Epoch epoch, PayerStatement statement, Optional<OrganizationId> payer) {
+        requireKnownMember(epoch, statement);
+        boolean hasInsurer = epoch.document().organizations().stream().anyMatch(Organization::isInsurer);
+        if (payer.isEmpty() && hasInsurer && statement.x12PayerId().isPresent() && !statement.isMarkedOutside()) {
+            throw unknown("No member has the payer id '%.80s' in the provider's profile."
+                            .formatted(statement.x12PayerId().get())
+                    + " Accept the payer's profile, or list the id as outside in the gateway setting 'x12.payers'.");
+        }
+    }
+
+    private static void requireKnownMember(Epoch epoch, PayerStatement statement) {
         Optional<String> unknown = statement
                 .memberId()
                 .filter(id -> epoch.members().stream()
@@ -109,7 +124,6 @@ final class SubmittedPayerSelector {
         }
     }
 
-    /** Refuses a request that its payer would wait for in vain, so that a typo or a missing profile loses no claim. */
     private void requireMeantForNoMember(PayerStatement statement, Optional<EntryVersion> stored) {
         Optional<OrganizationId> earlier =
                 stored.filter(version -> !version.type().equals("Invoice")).flatMap(this::payerOf);
@@ -117,12 +131,7 @@ final class SubmittedPayerSelector {
             throw unknown("The request went to " + earlier.get() + ", and its new version names no member."
                     + " To change the payer, void the request and send a new one.");
         }
-        boolean hasInsurer = epoch.document().organizations().stream().anyMatch(Organization::isInsurer);
-        if (hasInsurer && statement.x12PayerId().isPresent() && !statement.isMarkedOutside()) {
-            throw unknown("No member has the payer id '%.80s' in the provider's profile."
-                            .formatted(statement.x12PayerId().get())
-                    + " Accept the payer's profile, or list the id as outside in the gateway setting 'x12.payers'.");
-        }
+        requireAddressable(epoch, statement, Optional.empty());
     }
 
     private Optional<OrganizationId> visitAuthor(JsonNode request) {
@@ -131,21 +140,14 @@ final class SubmittedPayerSelector {
                 .map(FoundReference::reference)
                 .filter(FhirReference::isLocal)
                 .findFirst()
-                .flatMap(visit -> authors.ofVisit(context.submission().card(), visit.id(), citedHeader(visit)));
-    }
-
-    private Optional<Header> citedHeader(FhirReference visit) {
-        return context.submission().citations().stream()
-                .filter(citation -> Submission.shows(citation, visit))
-                .findFirst()
-                .flatMap(citation -> header(citation.change()));
+                .flatMap(visit -> authors.ofVisit(context.submission().card(), visit.id(), context.citedHeader(visit)));
     }
 
     private Optional<Header> header(ChangeId change) {
         return headers.computeIfAbsent(change, id -> RestrictedEntryAccess.findHeader(context.session(), id));
     }
 
-    private static ProblemException unknown(String detail) {
+    static ProblemException unknown(String detail) {
         return PayerAudienceSelector.problem("payer-unknown", detail);
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Base class for tests of claims in a consortium with two insurers. */
+/** Base class for tests of claims in a consortium that has two insurers, and has not enabled relationships yet. */
 public abstract class ClaimTestBase extends RestrictionTestBase {
     public static final String OFFICE = "billing-office";
     protected static final String SECOND = "second-insurer";

@@ -22,6 +22,7 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.card.ChangeContentDecryptor;
+import health.countersign.member.card.ChangeKeyFinder;
 import health.countersign.member.card.ContentDecryptionResult;
 import health.countersign.member.keyrecovery.KeyExchangeFixture;
 import health.countersign.member.reviewer.ProposalIntegrityProbe;
@@ -129,11 +130,13 @@ public abstract class RestrictionTestBase extends InMemoryConsortiumTestBase {
             List<Optional<Bytes>> restricted = new ArrayList<>(
                     session.list("SELECT secret FROM restricted_keys", row -> Optional.of(Bytes.of(row.getBytes(1)))));
             restricted.add(Optional.empty());
-            return session
-                    .list(
-                            "SELECT index_key, section_key FROM section_keys",
-                            row -> new SectionKeySet(Bytes.of(row.getBytes(1)), Bytes.of(row.getBytes(2))))
-                    .stream()
+            List<SectionKeySet> stored = session.list(
+                    "SELECT index_key, section_key FROM section_keys",
+                    row -> new SectionKeySet(Bytes.of(row.getBytes(1)), Bytes.of(row.getBytes(2))));
+            return Stream.concat(
+                            stored.stream(),
+                            new ChangeKeyFinder(member(organization).self(), session)
+                                    .keysOf(change.proposal().header()).stream())
                     .flatMap(keys -> restricted.stream().map(keys::contentKey))
                     .anyMatch(key -> SectionKeyContentCipher.decrypt(
                                     key, change.proposal().header(), change.ciphertext())

@@ -26,6 +26,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class WriteGateTest extends InMemoryConsortiumTestBase {
     void eachMissingFeatureRefusesWritesUntilTheAmendment() {
         Submission change = change(consortium.openCard(), observation("o1", "final"));
 
-        for (ProtocolFeature missing : ProtocolFeature.values()) {
+        for (ProtocolFeature missing : EnumSet.complementOf(EnumSet.of(ProtocolFeature.RELATIONSHIPS))) {
             consortium.disableFeatures(missing);
             assertThatThrownBy(() -> hospital.sign(change))
                     .as(missing.wire())
@@ -91,7 +92,7 @@ class WriteGateTest extends InMemoryConsortiumTestBase {
         ConsortiumDocument before = hospital.self().document();
         Amendment amendment = InMemoryAmendments.of(
                 InMemoryAmendments.next(before, before.organizations().stream(), before.sections()),
-                ProtocolFeature.supportedNames());
+                ProtocolFeature.namesFor(List.of()));
         InMemoryAmendments.enter(hospital, amendment, 0);
         StoreExecutor store = new StoreExecutor(vertx, "hospital-a", hospital.database());
 

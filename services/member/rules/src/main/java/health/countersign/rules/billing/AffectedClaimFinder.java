@@ -1,6 +1,7 @@
 package health.countersign.rules.billing;
 
 import health.countersign.accounts.claim.ClaimIndex;
+import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
@@ -28,6 +29,31 @@ public record AffectedClaimFinder(ProposedChange change, ReviewerCardView card) 
         return ClaimIndex.parts(payment.resource())
                 .flatMap(part -> ReferencedClaimResolver.of(part, change, card).stream())
                 .filter(AffectedClaimFinder::isStoredClaim)
+                .distinct();
+    }
+
+    /** Returns the claims that a new Claim replaces. A voided claim has ended, so a claim for its care starts anew. */
+    public Stream<CardEntry> replacedBy(CardEntry claim) {
+        return ClaimReplacementFinder.priors(claim.resource())
+                .flatMap(prior -> ReferencedClaimResolver.named(prior.node(), change, card).stream())
+                .filter(earlier -> !earlier.name().equals(claim.name())
+                        && !earlier.isWithdrawn()
+                        && ClaimReplacementFinder.all(earlier, change, card).anyMatch(claim::equals));
+    }
+
+    /** Returns the claims, invoices, charges or eligibility requests to which a response or a payment refers. */
+    public Stream<CardEntry> billsOf(CardEntry result) {
+        if (result.type().equals("CoverageEligibilityResponse")) {
+            return change
+                    .resolve(
+                            FhirReference.of(
+                                    result.resource().at("/request/reference").asText()),
+                            card)
+                    .filter(request -> request.type().equals("CoverageEligibilityRequest"))
+                    .stream();
+        }
+        return ClaimIndex.parts(result.resource())
+                .flatMap(part -> ReferencedClaimResolver.of(part, change, card).stream())
                 .distinct();
     }
 

@@ -3,6 +3,7 @@ package health.countersign.rules.billing;
 import static health.countersign.rules.ReviewRule.perEntry;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
+import health.countersign.domain.Relationship;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.TouchKey;
 import health.countersign.rules.CardEntry;
@@ -121,12 +122,15 @@ public final class DuplicateBusinessEventRules {
     }
 
     private static Set<String> requiredTouches(CardEntry entry, ProposedChange change) {
-        Set<String> needed = new HashSet<>(UniquenessKeyBuilder.of(entry, change));
-        needed.add(entry.name());
+        Set<String> needed = new HashSet<>(Set.of(entry.name()));
+        // The touch of a relationship makes all of its concurrent changes conflict.
+        if (change.touches().keySet().stream().noneMatch(name -> name.startsWith(Relationship.TOUCH_PREFIX))) {
+            needed.addAll(UniquenessKeyBuilder.of(entry, change));
+        }
         return needed;
     }
 
     private static boolean isStructural(String name) {
-        return name.equals(TouchKey.CARD) || name.startsWith("keys|");
+        return name.equals(TouchKey.CARD) || name.startsWith("keys|") || name.startsWith(Relationship.TOUCH_PREFIX);
     }
 }

@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Searches the card, its linked cards and the proposed change for earlier claims that a proposed claim repeats. */
@@ -28,11 +27,8 @@ record DuplicateClaimFinder(CardEntry claim, ProposedChange change, ReviewerCard
     }
 
     private boolean repeatsCare(Set<String> billed) {
-        Set<String> careIds = billed.stream()
-                .map(fact -> fact.substring(fact.indexOf('/') + 1))
-                .collect(Collectors.toSet());
         return anyUnreversed(
-                change.activeSiblings(claim, careIds, card)
+                change.activeSiblings(claim, UniquenessKeyBuilder.careIds(billed), card)
                         .filter(other -> !Collections.disjoint(UniquenessKeyBuilder.of(other, change), billed)),
                 other -> DuplicateClaimDetector.isDuplicate(claim.resource(), other));
     }

@@ -5,6 +5,7 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.CardEntry;
+import health.countersign.rules.LookupKeys;
 import health.countersign.rules.ProposedChange;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -52,6 +53,13 @@ public final class UniquenessKeyBuilder {
     /** Returns the key of a claim for a clinical resource, which is given as {@code Type/id}. */
     public static String billed(String care) {
         return "billed|" + care;
+    }
+
+    /** Returns the ids of the clinical resources in a claim's keys. They are {@link LookupKeys} of that claim. */
+    public static Set<String> careIds(Set<String> billed) {
+        return billed.stream()
+                .map(fact -> fact.substring(fact.indexOf('/') + 1))
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether a claim that refers to a resource of this type bills that resource. */

@@ -78,7 +78,8 @@ public final class ReferenceRules {
                 && !reference.mayReferToAnotherCard()
                 && change.resolve(reference, card).isEmpty()
                 && change.findCitation(reference).isEmpty()
-                && wouldBeVisible(reference, card);
+                && wouldBeVisible(reference, card)
+                && !card.isWithheld(reference, entry.type());
     }
 
     /**

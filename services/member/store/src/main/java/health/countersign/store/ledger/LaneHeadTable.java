@@ -3,6 +3,7 @@ package health.countersign.store.ledger;
 import health.countersign.domain.CardId;
 import health.countersign.domain.CardSequenceNumber;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.ChangeOrigin;
 import health.countersign.domain.LaneState;
 import health.countersign.domain.Parties;
 import health.countersign.domain.TouchKey;
@@ -79,6 +80,13 @@ public record LaneHeadTable(SqlSession session) {
         @Override
         public boolean committed(ChangeId change) {
             return new CommittedChangeTable(session).isCommitted(change);
+        }
+
+        @Override
+        public Optional<ChangeOrigin> origin(ChangeId change) {
+            return new CommittedChangeTable(session)
+                    .find(change)
+                    .map(committed -> ChangeOrigin.of(committed.evidence().header()));
         }
 
         @Override

@@ -6,6 +6,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.store.engine.KeyColumn;
@@ -24,21 +25,33 @@ public record RestrictedChangeTable(SqlSession session) {
         Header header = change.header();
         if (header.audience().isPresent()) {
             session.insertAll(
-                    "INSERT INTO restricted_entries (card, touch, change_id, section) VALUES (?, ?, ?, ?)"
+                    "INSERT INTO restricted_entries (card, touch, change_id, section, ordinary) VALUES (?, ?, ?, ?, ?)"
                             + " ON CONFLICT DO NOTHING",
                     header.contentTouches().stream()
                             .map(touch -> new Object[] {
                                 header.card().value(),
                                 touch.key().hex(),
                                 change.id().hex(),
-                                header.section().wire()
+                                header.section().wire(),
+                                header.relationship().isPresent() && header.isPayerRestricted() ? 1 : 0
                             })
                             .toList());
         }
     }
 
-    /** Returns the committed restricted changes of a card that have not been erased. */
+    /**
+     * Returns the committed restricted changes of a card that have not been erased. The changes of a relationship are
+     * included only if they are confidential.
+     */
     public Set<ChangeId> of(CardId card) {
+        return Set.copyOf(session.list(
+                "SELECT DISTINCT change_id FROM restricted_entries WHERE card = ? AND ordinary = 0",
+                row -> new ChangeId(row.getString(1)),
+                card.value()));
+    }
+
+    /** Works like {@link #of}, but returns every change that has its own key. */
+    public Set<ChangeId> withOwnKey(CardId card) {
         return Set.copyOf(session.list(
                 "SELECT DISTINCT change_id FROM restricted_entries WHERE card = ?",
                 row -> new ChangeId(row.getString(1)),
@@ -77,10 +90,12 @@ public record RestrictedChangeTable(SqlSession session) {
                 card.value());
     }
 
-    /** Returns whether any medical entry of a card has had a restricted version. */
-    public boolean hasMedicalChanges(CardId card) {
+    /** Returns whether any entry in a section of a card has had a restricted version. */
+    public boolean hasChanges(CardId card, Section section) {
         return session.exists(
-                "SELECT 1 FROM restricted_entries WHERE card = ? AND section = 'medical' LIMIT 1", card.value());
+                "SELECT 1 FROM restricted_entries WHERE card = ? AND section = ? LIMIT 1",
+                card.value(),
+                section.wire());
     }
 
     /** Returns whether the current version of any medical entry of a card is withheld from this organization. */
@@ -88,6 +103,14 @@ public record RestrictedChangeTable(SqlSession session) {
         return session.exists(
                 "SELECT 1 FROM restricted_entries r JOIN current_touches t ON t.card = r.card AND t.touch = r.touch"
                         + " AND t.change_id = r.change_id WHERE r.card = ? AND r.section = 'medical'"
+                        + " AND NOT EXISTS (SELECT 1 FROM restricted_keys k WHERE k.change_id = r.change_id) LIMIT 1",
+                card.value());
+    }
+
+    /** Returns whether a card has a billing or insurance change whose key this organization lacks. */
+    public boolean hasWithheldClaims(CardId card) {
+        return session.exists(
+                "SELECT 1 FROM restricted_entries r WHERE r.card = ? AND r.section <> 'medical'"
                         + " AND NOT EXISTS (SELECT 1 FROM restricted_keys k WHERE k.change_id = r.change_id) LIMIT 1",
                 card.value());
     }

@@ -1,0 +1,64 @@
+package health.countersign.member.relationship;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Role;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.fhir.value.FoundReference;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.CardTable;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Finds the provider of an entry that continues no other entry. */
+public record ProviderFinder(Epoch epoch, SqlSession session, RelationshipResolver resolver, CardId card) {
+    /**
+     * Returns the member that the entry names, or else the one that has recorded the billed visit. A practice that
+     * names neither bills for itself. Returns empty if several members may have recorded the visit.
+     *
+     * @param cited looks up the header of the cited version of a visit
+     */
+    public Optional<OrganizationId> find(
+            JsonNode entry, OrganizationId author, Function<FhirReference, Optional<Header>> cited) {
+        return resolver.namedProvider(card, entry, author).or(() -> {
+            Set<OrganizationId> recorders = recordersOfVisit(entry, cited);
+            Optional<OrganizationId> served =
+                    MemberMatcher.only(recorders.stream().filter(recorder -> resolver.billsFor(author, recorder)));
+            if (served.isPresent() || treatsPatients(author)) {
+                return served.or(() -> Optional.of(author));
+            }
+            return recorders.isEmpty()
+                    ? onlyClientOf(author).or(() -> Optional.of(author))
+                    : MemberMatcher.only(recorders.stream());
+        });
+    }
+
+    private Set<OrganizationId> recordersOfVisit(JsonNode entry, Function<FhirReference, Optional<Header>> cited) {
+        return Stream.of("item.encounter", "context")
+                .flatMap(path -> FoundReference.at(entry, path))
+                .map(FoundReference::reference)
+                .filter(FhirReference::isLocal)
+                .findFirst()
+                .map(visit -> new FirstAuthorFinder(session).candidatesOfVisit(card, visit.id(), cited.apply(visit)))
+                .orElse(Set.of());
+    }
+
+    /** Returns the only party of the card that an office bills for. */
+    private Optional<OrganizationId> onlyClientOf(OrganizationId office) {
+        return MemberMatcher.only(new CardTable(session)
+                .expectedParties(card).stream()
+                        .flatMap(parties -> epoch.members(parties).stream())
+                        .filter(party -> treatsPatients(party) && resolver.isOffice(office, party)));
+    }
+
+    private boolean treatsPatients(OrganizationId member) {
+        return epoch.currentOrFormerMember(member)
+                .filter(found -> found.roles().contains(Role.MEDICAL))
+                .isPresent();
+    }
+}

@@ -1,0 +1,62 @@
+package health.countersign.member.reviewer;
+
+import health.countersign.domain.ChangeOrigin;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Relationship;
+import health.countersign.domain.RelationshipRules;
+import health.countersign.member.card.MandatoryRefusalReason;
+import health.countersign.member.card.PeerHistoryAccessPolicy;
+import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.relationship.RelationshipResolver;
+import health.countersign.store.engine.SqlSession;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The checks of a change with a {@link Relationship} that need the card's history or a profile, but no content. */
+record RelationshipHeaderCheck(LocalMember self, SqlSession session) {
+    /** Returns the reason to refuse a change, with or without a relationship, if there is one. */
+    Optional<MandatoryRefusalReason> findViolation(Epoch epoch, Header header) {
+        if (!new RelationshipRules(epoch)
+                .ownsBases(
+                        header,
+                        base -> RestrictedEntryAccess.findHeader(session, base).map(ChangeOrigin::of))) {
+            return Optional.of(MandatoryRefusalReason.CLAIM_FOREIGN);
+        }
+        return header.relationship()
+                .filter(relationship -> !hasFitAudience(epoch, header, relationship))
+                .map(_ -> MandatoryRefusalReason.AUDIENCE_UNFIT);
+    }
+
+    /** If the provider has no known office, a reader leaves the check to the content, which shows who has billed. */
+    private boolean hasFitAudience(Epoch epoch, Header header, Relationship relationship) {
+        List<OrganizationId> audience = header.audience().orElseThrow().members();
+        PeerHistoryAccessPolicy history = new PeerHistoryAccessPolicy(self, session, header.card());
+        RelationshipResolver resolver = new RelationshipResolver(epoch, session);
+        boolean checksOffices = judgesAudience(header)
+                && (!self.reads(header)
+                        || !resolver.officesOf(relationship.provider(), epoch.members())
+                                .isEmpty());
+        Predicate<OrganizationId> mayRead = member -> epoch.document().reads(member, header.section())
+                && (epoch.isParty(header.parties(), member) || history.isOrWasParty(member));
+        return audience.stream().allMatch(mayRead)
+                && relationship.sides().stream().filter(mayRead).allMatch(audience::contains)
+                && (!checksOffices
+                        || audience.stream()
+                                .allMatch(member -> relationship.isPayer(member)
+                                        || resolver.billsFor(member, relationship.provider())));
+    }
+
+    /**
+     * Returns whether this organization checks the offices in a change's audience. Copies of a profile can be out of
+     * date, so that is left to the provider, which must sign for as long as it is a member.
+     */
+    boolean judgesAudience(Header header) {
+        OrganizationId provider = header.relationship().orElseThrow().provider();
+        return provider.equals(self.id())
+                || self.document().organization(provider).isEmpty();
+    }
+}

@@ -1,0 +1,122 @@
+package health.countersign.member.submit;
+
+import health.countersign.accounts.claim.ClaimIndex;
+import health.countersign.consortium.keys.SectionKeySet;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.ChangeOrigin;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
+import health.countersign.domain.Relationship;
+import health.countersign.domain.RelationshipRules;
+import health.countersign.domain.Section;
+import health.countersign.domain.Touch;
+import health.countersign.domain.TouchKey;
+import health.countersign.member.billing.CitationVerifier;
+import health.countersign.member.card.ParsedEntryCache;
+import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.member.card.StoredCardView;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.relationship.RelationshipReview;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
+import health.countersign.rules.CardEntry;
+import health.countersign.rules.ProposedChange;
+import health.countersign.rules.ReviewerCardView;
+import health.countersign.rules.resource.DisclosedEntryFields;
+import health.countersign.store.content.Content;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reviews a restricted change before it is signed, as far as its other readers cannot. */
+record OwnChangeReview(
+        LocalMember self, Epoch epoch, SqlSession session, ParsedEntryCache resources, SecurityLabelPolicy labels) {
+    /** Throws a {@link ProblemException} if the change must not be signed. */
+    void require(Header header, Submission submission, SectionKeySet keys) {
+        if (header.relationship().isPresent()) {
+            requireInRelationship(header, submission, keys);
+        } else if (header.audience().isPresent() && header.section() == Section.MEDICAL) {
+            labels.review(submission.asProposed(self.id(), bases(header, submission, keys), List.of()), view(header));
+        }
+    }
+
+    private void requireInRelationship(Header header, Submission submission, SectionKeySet keys) {
+        if (!new RelationshipRules(epoch)
+                .ownsBases(
+                        header,
+                        base -> RestrictedEntryAccess.findHeader(session, base).map(ChangeOrigin::of))) {
+            throw Problems.forbidden("The change replaces an entry of another provider or payer, or an older entry that"
+                    + " only its author can correct. To add a new entry, use a different id.");
+        }
+        if (!epoch.canApprove(header)) {
+            throw ProposalEligibilityCheck.unsatisfiable(
+                    "The card has no other party that could countersign the change.");
+        }
+        Map<String, Optional<ChangeId>> bases = bases(header, submission, keys);
+        ProposedChange change = submission.asProposed(self.id(), bases, List.of());
+        ReviewerCardView card = view(header).withLinkedCards();
+        RelationshipReview review = new RelationshipReview(self, epoch, session, header, change, card);
+        for (CardEntry entry : change.entries()) {
+            if (!review.allows(entry)) {
+                throw Problems.forbidden(
+                        self.id() + " is not allowed to write " + entry.name() + ". The provider and its"
+                                + " offices write the bills and the patient's payments, and the payer its"
+                                + " responses and payments.");
+            }
+        }
+        if (needsOwnRules(header, change) && !onlyRestricts(header, submission)) {
+            List<DisclosedEntryFields> cited = new CitationVerifier(session)
+                    .check(header, submission.citations())
+                    .entries();
+            labels.review(submission.asProposed(self.id(), bases, cited), card);
+        }
+    }
+
+    /**
+     * Only the provider is sure to have a whole account. A new office can lack the earlier entries, and a payer lacks
+     * the patient's payments on the claims to other payers.
+     */
+    private boolean needsOwnRules(Header header, ProposedChange change) {
+        Relationship relationship = header.relationship().orElseThrow();
+        return new RelationshipRules(epoch).isAuthorAlone(header)
+                || (relationship.provider().equals(self.id())
+                        && (relationship.payer().isEmpty()
+                                || change.entries().stream()
+                                        .anyMatch(entry -> ClaimIndex.PAYMENT_TYPES.contains(entry.type()))));
+    }
+
+    /** The rules have accepted a committed entry before, so they must not keep it from becoming confidential. */
+    private boolean onlyRestricts(Header header, Submission submission) {
+        return header.isConfidentialClaim()
+                && submission.entries().stream().allMatch(entry -> isCommitted(header, entry));
+    }
+
+    private boolean isCommitted(Header header, Content.Entry entry) {
+        return new EntryTable(session)
+                .current(header.card(), Optional.of(entry.type()), entry.id())
+                .filter(current -> current.body().equals(entry.body()))
+                .isPresent();
+    }
+
+    private StoredCardView view(Header header) {
+        return StoredCardView.underOwnReview(self, session, resources, header.card(), header.dependencies());
+    }
+
+    /** Returns the version that the change replaces, for each of its items. */
+    private static Map<String, Optional<ChangeId>> bases(Header header, Submission submission, SectionKeySet keys) {
+        Map<TouchKey, Optional<ChangeId>> byKey =
+                header.touches().stream().collect(Collectors.toMap(Touch::key, Touch::base));
+        Map<String, Optional<ChangeId>> bases = new HashMap<>();
+        Stream.concat(submission.names().stream(), submission.facts().stream())
+                .filter(name -> byKey.containsKey(keys.touch(name)))
+                .forEach(name -> bases.put(name, byKey.get(keys.touch(name))));
+        header.relationship()
+                .ifPresent(sides -> bases.put(sides.touchName(), byKey.get(sides.touchKey(header.card()))));
+        return bases;
+    }
+}

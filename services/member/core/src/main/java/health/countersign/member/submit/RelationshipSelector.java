@@ -1,0 +1,248 @@
+package health.countersign.member.submit;
+
+import health.countersign.domain.Confidentiality;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Relationship;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.billing.ConfidentialCare;
+import health.countersign.member.billing.RequestEvidenceCheck;
+import health.countersign.member.card.CardRestrictions;
+import health.countersign.member.card.EvidenceEntryCodec;
+import health.countersign.member.card.PayerAudience;
+import health.countersign.member.card.PeerHistoryAccessPolicy;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.relationship.ContinuedEntryFinder;
+import health.countersign.member.relationship.PayerStatement;
+import health.countersign.member.relationship.ProviderFinder;
+import health.countersign.member.relationship.RelationshipResolver;
+import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
+import health.countersign.rules.CardEntry;
+import health.countersign.rules.ProposedChange;
+import health.countersign.rules.ReviewerCardView;
+import health.countersign.rules.billing.AffectedClaimFinder;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Selects the relationship, the level and the readers of a billing or insurance change. An instance serves one
+ * submission.
+ */
+final class RelationshipSelector {
+    private final LocalMember self;
+    private final Epoch epoch;
+    private final SubmissionDependencyResolver context;
+    private final Submission submission;
+    private final Parties parties;
+    private final ProposedChange change;
+    private final ReviewerCardView card;
+    private final RelationshipResolver resolver;
+    private final ContinuedEntryFinder continued;
+
+    /** The stored entries that the submission continues. */
+    private final List<CardEntry> earlier = new ArrayList<>();
+
+    /** The relationship and the readers of a change that is about to be signed. */
+    record Selection(Relationship relationship, ChangeAudience audience) {}
+
+    /** The properties that all entries of a change share. A Coverage has no relationship. */
+    private record Part(Optional<Relationship> relationship, Confidentiality level) {}
+
+    private RelationshipSelector(Epoch epoch, SubmissionDependencyResolver context, Parties parties) {
+        this.self = context.self();
+        this.epoch = epoch;
+        this.context = context;
+        this.submission = context.submission();
+        this.parties = parties;
+        this.change = submission.asProposed(self.id(), Map.of(), List.of());
+        this.card = context.card().withLinkedCards();
+        this.resolver = new RelationshipResolver(epoch, context.session());
+        this.continued =
+                new ContinuedEntryFinder(self, epoch, context.session(), new AffectedClaimFinder(change, card));
+    }
+
+    /**
+     * Returns the selection, or empty if the change needs no relationship.
+     *
+     * @throws ProblemException if the entries need different changes, if this organization has no part in them, or if
+     *     they cannot reach their provider or their payer
+     */
+    static Optional<Selection> select(Epoch epoch, SubmissionDependencyResolver context, Parties parties, Instant now) {
+        return context.submission().needsRelationship(epoch)
+                ? Optional.of(new RelationshipSelector(epoch, context, parties).select(now))
+                : Optional.empty();
+    }
+
+    private Selection select(Instant now) {
+        CardEntry first = change.entries().getFirst();
+        if (EvidenceEntryCodec.isEvidence(first.type(), first.id())) {
+            return ofEvidence(first);
+        }
+        Part part = onlyPart();
+        Relationship relationship = part.relationship().orElseThrow();
+        CardRestrictions restrictions = CardRestrictions.forAuthor(context.session(), submission.card(), now, Set.of());
+        Set<OrganizationId> readers = new HashSet<>(relationship.sides());
+        continued.officesFor(relationship, earlier).stream()
+                .filter(office -> hasReadEarlier(office)
+                        || (epoch.isParty(parties, office)
+                                && (office.equals(self.id()) || !restrictions.applyTo(office))))
+                .forEach(readers::add);
+        if (!readers.contains(self.id())) {
+            throw Problems.forbidden(("%s has no part in the bills of %s. Only the provider, the payer and the billing"
+                            + " offices in the provider's profile write them.")
+                    .formatted(self.id(), relationship.provider()));
+        }
+        if (earlier.stream().noneMatch(entry -> continued.headerOf(entry).card().equals(submission.card()))) {
+            requireReachable(relationship, restrictions);
+        }
+        return new Selection(relationship, audience(part.level(), readers));
+    }
+
+    private Part onlyPart() {
+        Map<String, ConfidentialCare> confidential =
+                ConfidentialCareResolver.resolve(self, context.session(), submission);
+        // Ordinary entries come first, because they never refer to confidential ones.
+        Map<Part, List<String>> parts = new LinkedHashMap<>();
+        change.entries().stream()
+                .sorted(Comparator.comparing(entry -> confidential.containsKey(entry.name())))
+                .forEach(entry -> parts.computeIfAbsent(partOf(entry, confidential), _ -> new ArrayList<>())
+                        .add(entry.name()));
+        if (parts.size() > 1) {
+            List<List<String>> names = List.copyOf(parts.values());
+            throw parts.keySet().stream().map(Part::relationship).distinct().count() > 1
+                    ? MixedAudienceProblem.ofPayers(names)
+                    : MixedAudienceProblem.of(names);
+        }
+        return parts.keySet().iterator().next();
+    }
+
+    private Part partOf(CardEntry entry, Map<String, ConfidentialCare> confidential) {
+        return new Part(
+                Optional.of(entry)
+                        .filter(_ -> ConfidentialCare.canCover(entry.resource()))
+                        .map(this::relationshipOf),
+                Optional.ofNullable(confidential.get(entry.name()))
+                        .map(ConfidentialCare::level)
+                        .orElse(Confidentiality.NORMAL));
+    }
+
+    private Relationship relationshipOf(CardEntry entry) {
+        Optional<CardEntry> stored = context.card().find(FhirReference.of(entry.name()));
+        List<Relationship> inherited = continued.of(entry, stored).stream()
+                .map(other -> inherit(entry, other))
+                .distinct()
+                .toList();
+        if (inherited.size() > 1) {
+            throw MixedAudienceProblem.ofPayers(List.of());
+        }
+        return inherited.isEmpty() ? ofNew(entry) : inherited.getFirst();
+    }
+
+    private Relationship inherit(CardEntry entry, CardEntry other) {
+        if (other.version().isEmpty()) {
+            // The claims of one change can replace each other in a cycle, so only a result follows its bill further.
+            return ContinuedEntryFinder.isResult(entry.type()) ? relationshipOf(other) : ofNew(other);
+        }
+        earlier.add(other);
+        Relationship relationship = continued.relationshipOf(other, self.id());
+        PayerStatement statement = PayerStatement.of(entry.resource());
+        if (!ContinuedEntryFinder.isResult(entry.type())
+                && !statement.isEmpty()
+                && !statement.namesSamePayerAs(PayerStatement.of(other.resource()))
+                && !resolver.withPayer(submission.card(), entry.resource(), relationship.provider())
+                        .equals(relationship)) {
+            throw SubmittedPayerSelector.unknown(entry.name() + " names another payer than the entry that it updates or"
+                    + " replaces. To change the payer, void that entry and send a new one.");
+        }
+        return relationship;
+    }
+
+    private Relationship ofNew(CardEntry entry) {
+        OrganizationId provider = new ProviderFinder(epoch, context.session(), resolver, submission.card())
+                .find(entry.resource(), self.id(), context::citedHeader)
+                .orElseThrow(() -> providerUnknown("Several organizations have written the visit of " + entry.name()
+                        + ". Name the provider in 'provider', by its member id or by an NPI in its profile."));
+        if (ContinuedEntryFinder.isResult(entry.type())) {
+            if (provider.equals(self.id())
+                    && new PayerAudience(epoch).readsOnlyOwnClaims(provider)
+                    && !entry.type().equals("ExplanationOfBenefit")) {
+                throw providerUnknown(
+                        entry.name() + " identifies none of this payer's claims on the card, so no provider"
+                                + " would receive it. Refer to the claim as 'Claim/id', or name the provider by"
+                                + " its member id.");
+            }
+            boolean isPayer = ContinuedEntryFinder.isResponse(entry.type())
+                    ? new PayerAudience(epoch).isInsurer(self.id())
+                    : new PayerAudience(epoch).readsOnlyOwnClaims(self.id());
+            return new Relationship(provider, Optional.of(self.id()).filter(_ -> isPayer));
+        }
+        Relationship relationship = resolver.withPayer(submission.card(), entry.resource(), provider);
+        SubmittedPayerSelector.requireAddressable(epoch, PayerStatement.of(entry.resource()), relationship.payer());
+        return relationship;
+    }
+
+    private boolean hasReadEarlier(OrganizationId office) {
+        return earlier.stream()
+                .map(continued::headerOf)
+                .anyMatch(header -> header.card().equals(submission.card())
+                        && !header.isWithheldFrom(office)
+                        && (header.audience().isPresent() || epoch.isParty(header.parties(), office)));
+    }
+
+    /** A former plan can be billed for the care that it has covered, unless the patient has excluded it. */
+    private void requireReachable(Relationship relationship, CardRestrictions restrictions) {
+        if (!epoch.isParty(parties, relationship.provider())) {
+            throw providerUnknown("The provider " + relationship.provider()
+                    + " is not a party of this card. Add it with a handover.");
+        }
+        relationship
+                .payer()
+                .filter(payer -> !epoch.isParty(parties, payer) && (!wasParty(payer) || restrictions.applyTo(payer)))
+                .ifPresent(payer -> {
+                    throw SubmittedPayerSelector.unknown(
+                            "The payer " + payer + " is not a party of this card. Add it with a handover.");
+                });
+    }
+
+    private boolean wasParty(OrganizationId member) {
+        return new PeerHistoryAccessPolicy(self, context.session(), submission.card()).isOrWasParty(member);
+    }
+
+    /** The evidence of a prior authorization is for its payer alone. Only this service marks evidence with a payer. */
+    private Selection ofEvidence(CardEntry evidence) {
+        ConfidentialCare care = submission.care().confidential().get(evidence.name());
+        if (care == null) {
+            throw RequestEvidenceCheck.evidenceMissing();
+        }
+        OrganizationId payer = care.readers().stream()
+                .filter(reader -> !reader.equals(self.id()) && epoch.isParty(parties, reader))
+                .findFirst()
+                .orElseThrow(() -> SubmittedPayerSelector.unknown(
+                        "The payer must be another party of this card. Add it with a handover."));
+        return new Selection(
+                new Relationship(self.id(), Optional.of(payer)), audience(care.level(), Set.of(self.id(), payer)));
+    }
+
+    private ChangeAudience audience(Confidentiality level, Set<OrganizationId> readers) {
+        return new ChangeAudience(
+                level,
+                epoch.document().organizations().stream()
+                        .filter(member -> readers.contains(member.id())
+                                && epoch.document().reads(member.id(), submission.section())
+                                && (epoch.isParty(parties, member.id()) || wasParty(member.id())))
+                        .toList());
+    }
+
+    private static ProblemException providerUnknown(String detail) {
+        return new ProblemException(422, "provider-unknown", "Unknown provider", detail);
+    }
+}
