@@ -12,6 +12,7 @@ import { enableDemonstrations } from './demonstrations.js';
  * @property {string} dashboard
  * @property {string} api
  * @property {string} directory
+ * @property {boolean} hasCompetitors
  * @property {string} [demonstrationPatient] the patient's name, which is missing if there are no samples
  */
 
@@ -62,6 +63,7 @@ function organizationCard({ roles, ...fields }) {
 /** @param {Links} links */
 function showLinks(links) {
   byId('demonstrations').hidden = !links.demonstrationPatient;
+  if (!links.hasCompetitors) document.getElementById('competitor')?.remove();
   byId('no-demonstrations').hidden = Boolean(links.demonstrationPatient);
   byId('demonstration-patient').textContent = links.demonstrationPatient ?? '';
   byId('patients').replaceChildren(...links.patients.map(patientCard));

@@ -23,6 +23,7 @@ import health.countersign.lab.samples.SampleLoader;
 import health.countersign.lab.samples.SampleProgressFile;
 import health.countersign.lab.start.BrowserLauncher;
 import health.countersign.lab.start.StartPageServer;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ import picocli.CommandLine.ParentCommand;
         footer = {
             "  countersign up",
             "  countersign up --samples             add patients and open the start page",
+            "  countersign up --network             the same with competitors",
             "  countersign up --dir data --port 18080",
             "  countersign up --consortium agreement.json --free-ports",
             "  countersign up --copies 2            survive the loss of any one process",
@@ -148,6 +150,12 @@ public final class UpCommand extends ConsoleCommand {
                     + " the start page with its demonstrations. There is no start page with separate processes.")
     private boolean samples;
 
+    @Option(
+            names = "--network",
+            description =
+                    "On the first start, add a competing insurer and a competing billing office. Implies --samples.")
+    private boolean network;
+
     @Option(names = "--no-browser", description = "With --samples, do not open a browser.")
     private boolean noBrowser;
 
@@ -158,7 +166,7 @@ public final class UpCommand extends ConsoleCommand {
     protected int run(Console console) throws Exception {
         boolean separate = processes || copies != 1 || cluster != null;
 
-        FoundingTerms founders = agreement == null ? FoundingTerms.localExample() : AgreementFileReader.read(agreement);
+        FoundingTerms founders = founders();
         ShutdownSignal stop = new ShutdownSignal();
         try {
             if (separate) {
@@ -173,6 +181,20 @@ public final class UpCommand extends ConsoleCommand {
             stop.done();
         }
         return ExitCode.OK;
+    }
+
+    private FoundingTerms founders() throws IOException {
+        if (agreement == null) {
+            return network ? FoundingTerms.networkExample() : FoundingTerms.localExample();
+        }
+        if (network) {
+            throw CommandFailure.usage("--network cannot be used with --consortium");
+        }
+        return AgreementFileReader.read(agreement);
+    }
+
+    private boolean hasSamples() {
+        return samples || network;
     }
 
     private void run(Console console, FoundingTerms founders, ShutdownSignal stop) throws Exception {
@@ -218,7 +240,7 @@ public final class UpCommand extends ConsoleCommand {
     /** Prints the start page's link. With {@code --samples}, also opens the link if a person is watching. */
     private void announce(Console console, URI link, ConsortiumDirectoryLayout files) throws InterruptedException {
         console.line("Start page: " + link);
-        if (samples && !noBrowser) {
+        if (hasSamples() && !noBrowser) {
             Path redirect = files.signInKey().resolveSibling("start.html");
             boolean opened =
                     console.isTerminal() && BrowserLauncher.forDesktop().open(link, redirect);
@@ -263,7 +285,7 @@ public final class UpCommand extends ConsoleCommand {
 
     private void loadSamples(
             Console console, ConsortiumDirectoryLayout files, ProgramAddresses addresses, LocalGatewayRunner gateways) {
-        if (samples) {
+        if (hasSamples()) {
             new SampleLoader(console, addresses.services(), gateways.apis()).load(files);
         }
     }

@@ -17,6 +17,9 @@ import java.util.function.Consumer;
 
 /** Runs the start page's demonstrations in the background. Four run at once, and further runs wait for their turn. */
 public final class DemonstrationRunner implements AutoCloseable {
+    /** The name of the demonstration that only {@code up --network} has. */
+    public static final String COMPETITOR = "competitor";
+
     private static final int THREADS = 4;
     private static final long STOP_SECONDS = 5;
 
@@ -28,15 +31,23 @@ public final class DemonstrationRunner implements AutoCloseable {
     public DemonstrationRunner(Vertx vertx, LocalConsortium local, DemonstrationPatient patient) {
         context = DemonstrationContext.of(vertx, local, patient);
         demonstrations = Map.of(
-                "signatures", new SignaturesDemonstration(context),
-                "claim", new FalseClaimDemonstration(context),
-                "warning", new AllergyWarningDemonstration(context),
-                "tampering", new TamperingDemonstration(context));
+                "signatures",
+                new SignaturesDemonstration(context),
+                "claim",
+                new FalseClaimDemonstration(context),
+                COMPETITOR,
+                new CompetitorDemonstration(context),
+                "warning",
+                new AllergyWarningDemonstration(context),
+                "tampering",
+                new TamperingDemonstration(context));
     }
 
-    /** Returns whether there is a demonstration of this name. */
+    /** Returns whether there is a demonstration of this name that the consortium has the members for. */
     public boolean has(String name) {
-        return demonstrations.containsKey(name);
+        return demonstrations.containsKey(name)
+                && (!name.equals(COMPETITOR)
+                        || context.local().addresses().services().containsKey(CompetitorDemonstration.RIVAL_OFFICE));
     }
 
     /**

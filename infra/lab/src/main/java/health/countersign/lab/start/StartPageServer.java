@@ -59,6 +59,11 @@ public final class StartPageServer implements AutoCloseable {
         patient.ifPresent(each -> links.put("demonstrationPatient", each.name()));
         StartPageServer server =
                 new StartPageServer(RandomSecretFile.loadOrCreate(local.files().signInKey()), local, patient);
+        links.put(
+                "hasCompetitors",
+                server.demonstrations
+                        .filter(runner -> runner.has(DemonstrationRunner.COMPETITOR))
+                        .isPresent());
         server.listen(links);
         return server;
     }
