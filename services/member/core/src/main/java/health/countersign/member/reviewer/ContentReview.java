@@ -148,10 +148,7 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
     }
 
     private ReviewerCardView view(Header header, ProposedChange change) {
-        // Linked cards share no touches, so the provider must not sign both its own change and a conflicting one.
-        StoredCardView card = header.relationship()
-                        .filter(sides -> sides.provider().equals(self.id()))
-                        .isPresent()
+        StoredCardView card = new RelationshipHeaderCheck(self, session).countsOwnUnsentChanges(header)
                 ? StoredCardView.underOwnReview(self, session, resources, header.card(), header.dependencies())
                 : StoredCardView.underReview(self, session, resources, header.card(), header.dependencies());
         card.prefetch(change.entries().stream()

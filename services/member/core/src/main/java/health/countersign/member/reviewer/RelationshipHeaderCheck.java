@@ -6,15 +6,20 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Relationship;
 import health.countersign.domain.RelationshipRules;
+import health.countersign.domain.Section;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.proposal.ProposalState;
+import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.TouchVersionTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The checks of a change with a {@link Relationship} that need the card's history or a profile, but no content. */
 record RelationshipHeaderCheck(LocalMember self, SqlSession session) {
@@ -58,5 +63,22 @@ record RelationshipHeaderCheck(LocalMember self, SqlSession session) {
         OrganizationId provider = header.relationship().orElseThrow().provider();
         return provider.equals(self.id())
                 || self.document().organization(provider).isEmpty();
+    }
+
+    /**
+     * Returns whether this organization reviews a change against its own changes that have not reached Kafka. Other
+     * relationships and linked cards share no touch, so the provider must not sign two conflicting changes. Within one
+     * relationship, the change that reaches Kafka first wins, and refusing it would let both fail.
+     */
+    boolean countsOwnUnsentChanges(Header header) {
+        return header.relationship()
+                        .filter(sides -> sides.provider().equals(self.id()))
+                        .isPresent()
+                && Stream.of(Section.BILLING, Section.INSURANCE)
+                        .flatMap(section -> new TouchVersionTable(session).pending(header.card(), section).stream())
+                        .filter(change ->
+                                new ProposalTable(session).state(change).equals(Optional.of(ProposalState.SUBMITTED)))
+                        .flatMap(change -> RestrictedEntryAccess.findHeader(session, change).stream())
+                        .noneMatch(unsent -> unsent.relationship().equals(header.relationship()));
     }
 }

@@ -158,12 +158,22 @@ class RelationshipTest extends NetworkTestBase {
     }
 
     @Test
-    void providerDoesNotApproveAChangeThatConflictsWithItsOwnUnsentOne() {
+    void firstReplacementInKafkaWinsAlthoughTheProviderHasSignedAnother() {
         write(OFFICE, claim("c1", ACTIVE, TO_PLAN));
-        sign(A, claim("c2", ACTIVE, TO_PLAN, replacing("c1")));
+        ProposalSubmitted later = sign(A, claim("c2", ACTIVE, TO_PLAN, replacing("c1")));
 
         assertThat(refusals(sign(OFFICE, claim("c3", ACTIVE, TO_PLAN, replacing("c1")))))
-                .contains(A + ": replaced-twice");
+                .isEmpty();
+        assertThat(refusals(later)).contains(PLAN + ": replaced-twice");
+    }
+
+    @Test
+    void providerDoesNotSignConcurrentRefundsInTwoRelationships() {
+        billBothPlansAndTakeAPayment();
+
+        sign(A, patientPayment("p2", "c0", -25));
+
+        assertThat(refusals(sign(OFFICE, patientPayment("p3", -25)))).contains(A + ": refund-exceeds-payments");
     }
 
     @Test
@@ -229,11 +239,7 @@ class RelationshipTest extends NetworkTestBase {
 
     @Test
     void providerChecksARefundAgainstTheClaimsToAllPayers() {
-        String service = "'item':[{'sequence':1,'servicedDate':'2026-01-02',"
-                + "'productOrService':{'coding':[{'code':'99213'}]}}]";
-        write(OFFICE, claim("c0", ACTIVE, naming("insurer", OTHER_PLAN), service));
-        write(OFFICE, claim("c1", ACTIVE, TO_PLAN, service));
-        write(OFFICE, patientPayment("p1", "c0", 25));
+        billBothPlansAndTakeAPayment();
 
         write(OFFICE, patientPayment("p2", -25));
 
@@ -311,6 +317,14 @@ class RelationshipTest extends NetworkTestBase {
         List<ProposalSubmitted> again = member(OFFICE).resubmit(outcome);
         assertThat(again).hasSize(1);
         return again.getFirst();
+    }
+
+    private void billBothPlansAndTakeAPayment() {
+        String service = "'item':[{'sequence':1,'servicedDate':'2026-01-02',"
+                + "'productOrService':{'coding':[{'code':'99213'}]}}]";
+        write(OFFICE, claim("c0", ACTIVE, naming("insurer", OTHER_PLAN), service));
+        write(OFFICE, claim("c1", ACTIVE, TO_PLAN, service));
+        write(OFFICE, patientPayment("p1", "c0", 25));
     }
 
     private List<String> remarks(String reviewer, ProposalSubmitted change) {
