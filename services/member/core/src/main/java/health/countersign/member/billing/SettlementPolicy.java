@@ -88,7 +88,7 @@ public final class SettlementPolicy {
             claims.addAll(settled);
             replaced.map(finder::claimsOf).ifPresent(claims::addAll);
         }
-        return claims;
+        return Set.copyOf(claims);
     }
 
     /** Returns whether an organization keeps a claim, and another party that keeps it could countersign. */
