@@ -13,8 +13,8 @@ import health.countersign.client.ChangeEvent;
 import health.countersign.client.EventStream;
 import health.countersign.client.ProblemException;
 import health.countersign.client.Subscription;
-import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.lab.attack.ConsortiumClients;
 import health.countersign.lab.attack.FhirSamples;
 import health.countersign.lab.client.AcceptedChange;
@@ -63,8 +63,7 @@ class KilledProgramIT {
         String cardBefore;
         try (ChildJvmProcess program = up(files);
                 DemoClientSession demoSession = new DemoClientSession(files)) {
-            assertThat(Epoch.first(demoSession.listenAsAuthors()).missingFeatures())
-                    .isEmpty();
+            assertThat(demoSession.listenAsAuthors().features()).isEqualTo(ProtocolFeature.namesFor(List.of()));
             EventStream stream = follow(files, demoSession, "start", before);
             killedCard = openAndCommit(demoSession.clients());
             // Wait for the card to update: the stream may report a commit before this organization has applied it.
