@@ -53,6 +53,7 @@ class ErrorReferenceTest {
                         "ChangeOutcomeLookup",
                         "OwnCopyErasureService",
                         "PayerAudienceSelector",
+                        "SecurityLabelPolicy",
                         "SubscriptionWriter",
                         "WebhookSubscriptionService");
     }

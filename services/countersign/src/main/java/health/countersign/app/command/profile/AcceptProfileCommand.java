@@ -12,7 +12,7 @@ import health.countersign.client.Response;
 import health.countersign.domain.CardId;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.relationship.ProfileResource;
+import health.countersign.member.profile.ProfileResource;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import io.vertx.core.buffer.Buffer;

@@ -1,7 +1,7 @@
 package health.countersign.member.access;
 
 import health.countersign.domain.CardId;
-import health.countersign.member.relationship.ProfileResource;
+import health.countersign.member.profile.ProfileResource;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Problems;
 

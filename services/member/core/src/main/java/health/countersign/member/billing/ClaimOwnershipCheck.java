@@ -102,7 +102,8 @@ public final class ClaimOwnershipCheck {
                 || providersOf(claim, first).stream()
                         .allMatch(providers -> providers.contains(reviewed.author())
                                 || providers.stream()
-                                        .anyMatch(provider -> resolver.officesOf(provider, parties)
+                                        .anyMatch(provider -> resolver.offices()
+                                                .officesOf(provider, parties)
                                                 .contains(reviewed.author())));
     }
 

@@ -29,8 +29,11 @@ public record RestrictedCareBillingPolicy(LocalMember self, SqlSession session, 
                 .map(self.epoch()::members)
                 .orElse(List.of());
         RelationshipResolver resolver = new RelationshipResolver(self.epoch(), session);
-        List<OrganizationId> offices = resolver.officesOf(provider, parties);
-        if (resolver.onlyOfficeAmong(parties).filter(offices::contains).isPresent()) {
+        List<OrganizationId> offices = resolver.offices().officesOf(provider, parties);
+        if (resolver.offices()
+                .onlyOfficeAmong(parties)
+                .filter(offices::contains)
+                .isPresent()) {
             return offices;
         }
         Map<OrganizationId, ChangeId> named = new ConsentAccessEvaluator(self, session, card).named(level, now);

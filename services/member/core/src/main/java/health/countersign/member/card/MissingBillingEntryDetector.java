@@ -4,7 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Section;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.relationship.RelationshipResolver;
+import health.countersign.member.profile.OfficeFinder;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
@@ -45,7 +45,6 @@ public record MissingBillingEntryDetector(SqlSession session, CardId card) {
 
     private boolean concerns(Header header, LocalMember self) {
         return header.relationship().stream()
-                .allMatch(
-                        sides -> new RelationshipResolver(self.epoch(), session).isOffice(self.id(), sides.provider()));
+                .allMatch(sides -> new OfficeFinder(self.epoch(), session).isOffice(self.id(), sides.provider()));
     }
 }

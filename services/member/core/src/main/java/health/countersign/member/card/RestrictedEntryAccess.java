@@ -7,7 +7,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.relationship.RelationshipResolver;
+import health.countersign.member.profile.OfficeFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
@@ -74,7 +74,7 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
         OrganizationId provider = header.relationship().orElseThrow().provider();
         // A third member's copy of the provider's profile can be out of date.
         return (self.id().equals(provider) || self.id().equals(organization))
-                && new RelationshipResolver(self.epoch(), session).isOffice(organization, provider)
+                && new OfficeFinder(self.epoch(), session).isOffice(organization, provider)
                 && !CardRestrictions.forAuthor(session, header.card(), now, Set.of())
                         .applyTo(organization);
     }

@@ -8,7 +8,6 @@ import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.relationship.ContinuedEntryFinder;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -134,7 +133,8 @@ public final class StoredCardView implements ReviewerCardView {
     public boolean isWithheld(FhirReference reference, String referringType) {
         SqlSession session = entries.session();
         return self.epoch().allows(ProtocolFeature.RELATIONSHIPS)
-                && !ContinuedEntryFinder.isResult(referringType)
+                && ResourceSectionTable.r4().sectionOf(referringType) != Section.INSURANCE
+                && !referringType.startsWith("Payment")
                 && reference.type().filter(REFERABLE_TYPES::contains).stream()
                         .flatMap(type -> new ChangeKeyFinder(self, session)
                                 .index(card, ResourceSectionTable.r4().sectionOf(type)).stream()

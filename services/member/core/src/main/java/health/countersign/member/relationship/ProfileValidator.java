@@ -6,6 +6,8 @@ import health.countersign.domain.MemberProfile;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
+import health.countersign.member.profile.ProfileRepository;
+import health.countersign.member.profile.ProfileResource;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.engine.SqlSession;
 import java.util.Map;

@@ -53,7 +53,8 @@ public record ProviderFinder(Epoch epoch, SqlSession session, RelationshipResolv
         return MemberMatcher.only(new CardTable(session)
                 .expectedParties(card).stream()
                         .flatMap(parties -> epoch.members(parties).stream())
-                        .filter(party -> treatsPatients(party) && resolver.isOffice(office, party)));
+                        .filter(party ->
+                                treatsPatients(party) && resolver.offices().isOffice(office, party)));
     }
 
     private boolean treatsPatients(OrganizationId member) {

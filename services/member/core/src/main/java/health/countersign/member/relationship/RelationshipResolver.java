@@ -5,14 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
-import health.countersign.domain.MemberProfile;
-import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Relationship;
-import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.member.profile.OfficeFinder;
+import health.countersign.member.profile.ProfileRepository;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
@@ -39,12 +38,14 @@ public final class RelationshipResolver {
     private final SqlSession session;
     private final ResourceRepository resources;
     private final ProfileRepository profiles;
+    private final OfficeFinder offices;
 
     public RelationshipResolver(Epoch epoch, SqlSession session) {
         this.epoch = epoch;
         this.session = session;
         this.resources = new ResourceRepository(session);
         this.profiles = new ProfileRepository(epoch, session);
+        this.offices = new OfficeFinder(epoch, session);
     }
 
     /**
@@ -162,41 +163,13 @@ public final class RelationshipResolver {
                         new StoredPayerFinder(epoch, new ReferenceLoader(resources, card)).find(claim, headers.get()));
     }
 
-    /**
-     * Returns a provider's billing offices among the parties of a card. If its profile lists none, its office is the
-     * only one among its partners, or else the consortium's only one. A card's only office can be a competitor's.
-     */
-    public List<OrganizationId> officesOf(OrganizationId provider, List<OrganizationId> parties) {
-        List<OrganizationId> listed = profiles.acceptedBy(provider)
-                .getOrDefault(provider, MemberProfile.EMPTY)
-                .offices();
-        if (!listed.isEmpty()) {
-            return listed.stream().filter(parties::contains).toList();
-        }
-        return onlyOfficeAmong(epoch.document().partners().getOrDefault(provider, List.of()))
-                .or(() -> onlyOfficeAmong(epoch.members()))
-                .filter(parties::contains)
-                .stream()
-                .toList();
-    }
-
-    /** Returns whether a member is one of a provider's billing offices, on any card. */
-    public boolean isOffice(OrganizationId member, OrganizationId provider) {
-        return !officesOf(provider, List.of(member)).isEmpty();
+    /** Returns the finder of the providers' billing offices. */
+    public OfficeFinder offices() {
+        return offices;
     }
 
     /** Returns whether a member is the provider or one of its billing offices. */
     public boolean billsFor(OrganizationId member, OrganizationId provider) {
-        return member.equals(provider) || isOffice(member, provider);
-    }
-
-    /** Returns the only one of some members that does nothing but billing. */
-    public Optional<OrganizationId> onlyOfficeAmong(List<OrganizationId> members) {
-        return MemberMatcher.only(members.stream()
-                .flatMap(member -> epoch.document().organization(member).stream())
-                .filter(member -> member.roles().contains(Role.BILLING)
-                        && !member.isInsurer()
-                        && !member.roles().contains(Role.MEDICAL))
-                .map(Organization::id));
+        return member.equals(provider) || offices.isOffice(member, provider);
     }
 }

@@ -11,7 +11,7 @@ import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.relationship.ProfileRepository;
+import health.countersign.member.profile.ProfileRepository;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.EpochTable;
 import health.countersign.store.proposal.OrganizationLastActivityTable;

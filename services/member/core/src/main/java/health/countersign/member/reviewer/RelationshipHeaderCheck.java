@@ -43,7 +43,8 @@ record RelationshipHeaderCheck(LocalMember self, SqlSession session) {
         RelationshipResolver resolver = new RelationshipResolver(epoch, session);
         boolean checksOffices = judgesAudience(header)
                 && (!self.reads(header)
-                        || !resolver.officesOf(relationship.provider(), epoch.members())
+                        || !resolver.offices()
+                                .officesOf(relationship.provider(), epoch.members())
                                 .isEmpty());
         Predicate<OrganizationId> mayRead = member -> epoch.document().reads(member, header.section())
                 && (epoch.isParty(header.parties(), member) || history.isOrWasParty(member));

@@ -3,7 +3,7 @@ package health.countersign.member.submit;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Parties;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.relationship.ProfileResource;
+import health.countersign.member.profile.ProfileResource;
 import health.countersign.member.relationship.ProfileValidator;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;

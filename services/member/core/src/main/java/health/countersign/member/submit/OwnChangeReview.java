@@ -1,6 +1,5 @@
 package health.countersign.member.submit;
 
-import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ChangeOrigin;
@@ -12,11 +11,11 @@ import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.billing.CitationVerifier;
+import health.countersign.member.billing.RelationshipReview;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.relationship.RelationshipReview;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.CardEntry;
@@ -69,7 +68,7 @@ record OwnChangeReview(
                                 + " responses and payments.");
             }
         }
-        if (needsOwnRules(header, change) && !onlyRestricts(header, submission)) {
+        if (needsOwnRules(header, review) && !onlyRestricts(header, submission)) {
             List<DisclosedEntryFields> cited = new CitationVerifier(session)
                     .check(header, submission.citations())
                     .entries();
@@ -81,13 +80,11 @@ record OwnChangeReview(
      * Only the provider is sure to have a whole account. A new office can lack the earlier entries, and a payer lacks
      * the patient's payments on the claims to other payers.
      */
-    private boolean needsOwnRules(Header header, ProposedChange change) {
+    private boolean needsOwnRules(Header header, RelationshipReview review) {
         Relationship relationship = header.relationship().orElseThrow();
         return new RelationshipRules(epoch).isAuthorAlone(header)
                 || (relationship.provider().equals(self.id())
-                        && (relationship.payer().isEmpty()
-                                || change.entries().stream()
-                                        .anyMatch(entry -> ClaimIndex.PAYMENT_TYPES.contains(entry.type()))));
+                        && (relationship.payer().isEmpty() || review.hasPayment()));
     }
 
     /** The rules have accepted a committed entry before, so they must not keep it from becoming confidential. */

@@ -74,12 +74,13 @@ public record SecurityLabelPolicy(RuleSet rules) {
                     .map(finding ->
                             "%s at '%s': %s".formatted(finding.code(), finding.pointer(), catalog.get(finding.code())))
                     .collect(Collectors.joining(" "));
-            // A billing client gets the same code as from a reviewer.
-            throw new ProblemException(
-                    422,
-                    change.section().holdsClaims() ? refusals.getFirst().code() : "restricted-change-refused",
-                    "Restricted change refused",
-                    "This organization's review rules refuse the restricted change. " + reasons);
+            String detail = "This organization's review rules refuse the restricted change. " + reasons;
+            if (change.section().holdsClaims()) {
+                // A billing client gets the same code as from a reviewer.
+                String code = refusals.getFirst().code();
+                throw new ProblemException(422, code, "Change refused", detail);
+            }
+            throw new ProblemException(422, "restricted-change-refused", "Restricted change refused", detail);
         }
     }
 }

@@ -16,6 +16,7 @@ import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.erasure.ErasureFixture;
+import health.countersign.member.profile.ProfileResource;
 import health.countersign.member.submit.Submission;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.EscrowTable;

@@ -9,7 +9,7 @@ import health.countersign.domain.Role;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.keyrecovery.KeyExchangeFixture;
 import health.countersign.member.link.SamePatientDecisionPlanner;
-import health.countersign.member.relationship.ProfileResource;
+import health.countersign.member.profile.ProfileResource;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.MemberReferenceResolver;
 import health.countersign.store.content.Content;

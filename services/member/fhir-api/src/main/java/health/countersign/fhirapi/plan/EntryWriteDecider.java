@@ -12,7 +12,7 @@ import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.member.access.GuardianWriteGuard;
 import health.countersign.member.access.ProfileWriteGuard;
 import health.countersign.member.access.ResourceAccessPolicy;
-import health.countersign.member.relationship.ProfileResource;
+import health.countersign.member.profile.ProfileResource;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.DirectoryContentPolicy;

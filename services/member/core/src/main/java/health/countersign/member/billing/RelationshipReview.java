@@ -1,4 +1,4 @@
-package health.countersign.member.relationship;
+package health.countersign.member.billing;
 
 import health.countersign.accounts.account.PostingType;
 import health.countersign.accounts.claim.ClaimIndex;
@@ -7,6 +7,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Relationship;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
@@ -52,6 +53,10 @@ public final class RelationshipReview {
                 && (earlier.isEmpty()
                         ? namesNoOtherProvider(entry)
                         : earlier.stream().allMatch(this::isInRelationship));
+    }
+
+    public boolean hasPayment() {
+        return change.entries().stream().anyMatch(entry -> ClaimIndex.PAYMENT_TYPES.contains(entry.type()));
     }
 
     /** Returns whether every reader is the provider, the payer or an office of the provider. */
@@ -104,7 +109,7 @@ public final class RelationshipReview {
         // A member that cannot tell who has recorded the visit of an older claim takes its author for the provider.
         boolean isUncertain = relationship.provider().equals(stored.author())
                 || (own.provider().equals(stored.author())
-                        && resolver.isOffice(stored.author(), relationship.provider()));
+                        && resolver.offices().isOffice(stored.author(), relationship.provider()));
         return isUncertain && own.payer().equals(relationship.payer());
     }
 }

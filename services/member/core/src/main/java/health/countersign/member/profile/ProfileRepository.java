@@ -1,4 +1,4 @@
-package health.countersign.member.relationship;
+package health.countersign.member.profile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;

@@ -1,4 +1,4 @@
-package health.countersign.member.relationship;
+package health.countersign.member.billing;
 
 import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.ChangeId;
@@ -7,10 +7,12 @@ import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Relationship;
 import health.countersign.fhir.value.FhirReference;
-import health.countersign.member.billing.CitedVisitFinder;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.relationship.PayerSpecificEntries;
+import health.countersign.member.relationship.ProviderFinder;
+import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.billing.AffectedClaimFinder;
 import health.countersign.store.engine.SqlSession;
@@ -112,13 +114,14 @@ public final class ContinuedEntryFinder {
      * bills that it has written.
      */
     public Set<OrganizationId> officesFor(Relationship relationship, List<CardEntry> continued) {
-        List<OrganizationId> offices = resolver.officesOf(relationship.provider(), epoch.members());
+        List<OrganizationId> offices = resolver.offices().officesOf(relationship.provider(), epoch.members());
         return offices.isEmpty()
                 ? continued.stream()
                         .filter(entry -> entry.version().isPresent())
                         .map(entry -> headerOf(entry).author())
-                        .filter(author ->
-                                resolver.onlyOfficeAmong(List.of(author)).isPresent())
+                        .filter(author -> resolver.offices()
+                                .onlyOfficeAmong(List.of(author))
+                                .isPresent())
                         .collect(Collectors.toSet())
                 : Set.copyOf(offices);
     }
