@@ -174,7 +174,7 @@ public record FoundingTerms(
 
     /**
      * Returns the rules of the insurance section for a consortium with relationships. Its policy then applies only to
-     * Coverages, so the default no longer waits for every billing office. Another policy is left as it is.
+     * Coverages, so the default no longer waits for every billing office. A custom policy is unchanged.
      */
     public static SectionAccessRules forCoverages(SectionAccessRules rules) {
         return rules.policy().equals(PolicyParser.parse(OFFICES_AND_CLINICIAN))

@@ -32,7 +32,7 @@ public record AffectedClaimFinder(ProposedChange change, ReviewerCardView card) 
                 .distinct();
     }
 
-    /** Returns the claims that a new Claim replaces. A voided claim has ended, so a claim for its care starts anew. */
+    /** Returns the claims that a new Claim replaces. Voided claims are excluded, so their care can be billed again. */
     public Stream<CardEntry> replacedBy(CardEntry claim) {
         return ClaimReplacementFinder.priors(claim.resource())
                 .flatMap(prior -> ReferencedClaimResolver.named(prior.node(), change, card).stream())
