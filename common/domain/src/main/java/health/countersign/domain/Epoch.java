@@ -106,10 +106,7 @@ public final class Epoch {
 
     /** Returns the names of the protocol features that the next amendment enables. */
     public List<String> missingFeatures() {
-        return ProtocolFeature.namesFor(document.organizations().stream()
-                        .map(Organization::roles)
-                        .toList())
-                .stream()
+        return ProtocolFeature.supportedNames().stream()
                 .filter(name -> !features().contains(name))
                 .toList();
     }

@@ -2,11 +2,10 @@ package health.countersign.domain;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A feature that the original protocol does not have. A new consortium enables {@linkplain #namesFor its features} in
+ * A feature that the original protocol does not have. A new consortium enables all features in
  * its founding document. An existing consortium enables further features with an {@link Amendment}.
  */
 public enum ProtocolFeature {
@@ -79,21 +78,6 @@ public enum ProtocolFeature {
     /** Returns the names of all features that this program supports, in ascending order. */
     public static List<String> supportedNames() {
         return Stream.of(values()).map(ProtocolFeature::wire).sorted().toList();
-    }
-
-    /**
-     * Returns the names of the features that a consortium of the given members enables, in ascending order. These are
-     * all features, but {@link #RELATIONSHIPS} only if insurers or billing offices compete.
-     *
-     * @param members the roles of each member
-     */
-    public static List<String> namesFor(List<Set<Role>> members) {
-        boolean hasCompetitors = Stream.of(Role.INSURANCE, Role.BILLING)
-                .anyMatch(role ->
-                        members.stream().filter(roles -> roles.contains(role)).count() > 1);
-        return supportedNames().stream()
-                .filter(name -> hasCompetitors || !name.equals(RELATIONSHIPS.wire))
-                .toList();
     }
 
     public String wire() {

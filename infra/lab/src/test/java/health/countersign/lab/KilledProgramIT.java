@@ -63,7 +63,7 @@ class KilledProgramIT {
         String cardBefore;
         try (ChildJvmProcess program = up(files);
                 DemoClientSession demoSession = new DemoClientSession(files)) {
-            assertThat(demoSession.listenAsAuthors().features()).isEqualTo(ProtocolFeature.namesFor(List.of()));
+            assertThat(demoSession.listenAsAuthors().features()).isEqualTo(ProtocolFeature.supportedNames());
             EventStream stream = follow(files, demoSession, "start", before);
             killedCard = openAndCommit(demoSession.clients());
             // Wait for the card to update: the stream may report a commit before this organization has applied it.

@@ -185,15 +185,12 @@ public final class AmendmentBuilder {
 
     /** Builds the unsigned amendment (the next version of the consortium's members and policies). */
     public Amendment build() {
-        List<String> added = enablesFeatures
-                ? ProtocolFeature.namesFor(
-                        members.values().stream().map(Organization::roles).toList())
-                : List.of();
+        List<String> added = enablesFeatures ? ProtocolFeature.supportedNames() : List.of();
         List<String> features = Stream.concat(before.features().stream(), added.stream())
                 .distinct()
                 .sorted()
                 .toList();
-        if (added.contains(ProtocolFeature.RELATIONSHIPS.wire()) && !before.allows(ProtocolFeature.RELATIONSHIPS)) {
+        if (enablesFeatures && !before.allows(ProtocolFeature.RELATIONSHIPS)) {
             sections.computeIfPresent(Section.INSURANCE, (_, rules) -> FoundingTerms.forCoverages(rules));
         }
         Amendment amendment = new Amendment(

@@ -82,6 +82,7 @@ public record FoundingTerms(
      */
     private static final String ANOTHER_CLINICIAN = "any(role:medical)";
 
+    /** The default policy of the insurance section before relationships. */
     private static final String OFFICES_AND_CLINICIAN = "all(role:billing, any(role:medical))";
 
     public FoundingTerms {
@@ -154,21 +155,18 @@ public record FoundingTerms(
         return new FoundingTerms(
                 id,
                 founders,
-                defaultSections(ProtocolFeature.namesFor(
-                        founders.stream().map(PlannedFoundingMember::roles).toList())),
+                defaultSections(),
                 DefaultBatchSignaturePolicy.policyFor(founders),
                 1 + (founders.size() - 1) / FOUNDERS_PER_LANE,
                 ledger);
     }
 
-    private static Map<Section, SectionAccessRules> defaultSections(List<String> features) {
-        SectionAccessRules insurance = terms("insurance", ALL_ROLES, OFFICES_AND_CLINICIAN);
+    private static Map<Section, SectionAccessRules> defaultSections() {
         return Map.of(
                 Section.IDENTITY, terms("medical", ALL_ROLES, ANOTHER_CLINICIAN),
                 Section.MEDICAL, terms("medical", "medical", ANOTHER_CLINICIAN),
                 Section.BILLING, terms("billing", ALL_ROLES, "all(role:insurance, any(role:medical))"),
-                Section.INSURANCE,
-                        features.contains(ProtocolFeature.RELATIONSHIPS.wire()) ? forCoverages(insurance) : insurance,
+                Section.INSURANCE, terms("insurance", ALL_ROLES, ANOTHER_CLINICIAN),
                 Section.CONSENT, terms("medical", ALL_ROLES, ANOTHER_CLINICIAN));
     }
 
@@ -189,7 +187,7 @@ public record FoundingTerms(
     }
 
     /**
-     * Creates the first version of the consortium document, once the founders have keys. The document enables the
+     * Creates the first version of the consortium document, once the founders have keys. The document enables all
      * protocol features. The agreement must meet these requirements:
      *
      * <ul>
@@ -217,8 +215,7 @@ public record FoundingTerms(
                 sealPolicy,
                 ledger,
                 Map.of(),
-                ProtocolFeature.namesFor(
-                        organizations.stream().map(Organization::roles).toList()),
+                ProtocolFeature.supportedNames(),
                 profiles);
         requireSignerLimit(bare);
         Map<OrganizationId, List<OrganizationId>> lists = partners.orElseGet(

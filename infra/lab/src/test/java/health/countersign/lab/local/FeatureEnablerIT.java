@@ -41,7 +41,7 @@ class FeatureEnablerIT {
             assertThat(reports)
                     .satisfiesExactly(
                             warning -> assertThat(warning).contains("too few recovery keys", "consortium amend"),
-                            amended -> assertThat(amended).contains(ProtocolFeature.namesFor(List.of())));
+                            amended -> assertThat(amended).contains(ProtocolFeature.supportedNames()));
         }
     }
 }

@@ -71,7 +71,7 @@ class AmendingTest {
 
     @Test
     void newConsortiumHasAllFeaturesAndIsAmendedByAMajority() {
-        assertThat(service.epoch().features()).isEqualTo(ProtocolFeature.namesFor(List.of()));
+        assertThat(service.epoch().features()).isEqualTo(ProtocolFeature.supportedNames());
         enactAmendment();
         assertThat(service.epoch().version()).isEqualTo(2);
         assertThat(service.epoch().missingFeatures()).isEmpty();

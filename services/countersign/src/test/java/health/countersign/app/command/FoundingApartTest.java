@@ -54,7 +54,7 @@ class FoundingApartTest {
 
         Consortium founded = consortium("ward");
         assertThat(List.of(consortium("desk"), consortium("lab"))).containsOnly(founded);
-        assertThat(founded.document().features()).isEqualTo(ProtocolFeature.namesFor(List.of()));
+        assertThat(founded.document().features()).isEqualTo(ProtocolFeature.supportedNames());
         assertThat(founded.document().sealPolicy().text()).isEqualTo("2 of (desk, lab, ward)");
         assertThat(LocalConsortiumCreator.readGenesis(root.resolve("lab/genesis.json")))
                 .extracting(Transaction::id)

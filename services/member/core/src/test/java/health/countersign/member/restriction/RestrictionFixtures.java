@@ -84,7 +84,7 @@ public final class RestrictionFixtures {
                 before.ledger(),
                 Map.of());
         Amendment amendment =
-                new Amendment(next, Optional.empty(), ProtocolFeature.namesFor(List.of()), List.of(), true, List.of());
+                new Amendment(next, Optional.empty(), ProtocolFeature.supportedNames(), List.of(), true, List.of());
         node.run(session -> {
             for (int lane = 0; lane < next.lanes(); lane++) {
                 new EpochTable(session)

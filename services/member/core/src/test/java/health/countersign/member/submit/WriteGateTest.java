@@ -92,7 +92,7 @@ class WriteGateTest extends InMemoryConsortiumTestBase {
         ConsortiumDocument before = hospital.self().document();
         Amendment amendment = InMemoryAmendments.of(
                 InMemoryAmendments.next(before, before.organizations().stream(), before.sections()),
-                ProtocolFeature.namesFor(List.of()));
+                ProtocolFeature.supportedNames());
         InMemoryAmendments.enter(hospital, amendment, 0);
         StoreExecutor store = new StoreExecutor(vertx, "hospital-a", hospital.database());
 
