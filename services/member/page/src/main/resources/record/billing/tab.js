@@ -21,9 +21,14 @@ import { words } from './words.js';
 
 const PAGE_SIZE = 10;
 
-/** @type {(view: View) => Promise<Account[]>} */
-const loadAccounts = async ({ server, record }) => withEntries(
-  (await server.ask(`/v1/cards/${record.cards[0].card}/accounts`, { parse: parseDecimals })).accounts, record);
+/** @type {(view: View) => Promise<unknown[]>} */
+async function loadBillParts(view) {
+  const { server, record, consortium } = view;
+  const { accounts, otherProviders } = await server.ask(`/v1/cards/${record.cards[0].card}/accounts`, { parse: parseDecimals });
+  return [
+    otherProviders && el('p', { class: 'notice' }, words.otherProviders(consortium.names(otherProviders))),
+    billParts(withEntries(accounts, record), view)];
+}
 
 /** @type {import('../filter/filter.js').FilterOptions<Account>} */
 const FILTER = {
@@ -98,12 +103,11 @@ async function authorizationParts(view) {
 /** @param {View} view */
 export function billingTab(view) {
   const { record } = view;
-  const load = () => loadAccounts(view).then((accounts) => billParts(accounts, view),
-    (problem) => [failure(problem, view.refresh), billParts([], view, true)]);
+  const load = () => loadBillParts(view).catch((problem) => [failure(problem, view.refresh), billParts([], view, true)]);
   const loadParts = async () => {
     // The rows and all forms of this tab rely on having every claim, response and payment.
     await record.load(...BILLING_TYPES);
-    return Promise.all([record.of('Claim').length > 0 ? load() : billParts([], view), authorizationParts(view)]);
+    return Promise.all([record.of('Claim').length > 0 || view.isPatient ? load() : billParts([], view), authorizationParts(view)]);
   };
   // Both parts appear together, so that neither moves the other after the page has scrolled.
   const parts = later(loadParts, (/** @type {unknown} */ nodes) => {

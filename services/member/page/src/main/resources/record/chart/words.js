@@ -78,7 +78,7 @@ const en = {
   notPlotted: 'Dashed lines mark results that cannot be plotted on this scale, such as values in another unit.',
   undated: 'undated',
 
-  noClaims: 'No claims recorded.',
+  noClaims: 'No claims that this organization can read.',
   service: 'Service',
   billed: 'Billed',
   paid: 'Paid',
@@ -169,7 +169,7 @@ const de = {
   notPlotted: 'Gestrichelte Linien markieren Befunde, die sich auf dieser Skala nicht darstellen lassen, etwa Werte in einer anderen Einheit.',
   undated: 'ohne Datum',
 
-  noClaims: 'Keine Rechnungen erfasst.',
+  noClaims: 'Keine Rechnungen, die diese Organisation lesen kann.',
   service: 'Leistung',
   billed: 'Abgerechnet',
   paid: 'Bezahlt',

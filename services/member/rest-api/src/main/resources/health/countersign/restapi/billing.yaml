@@ -55,6 +55,10 @@ Accounts:
   type: object
   required: [accounts]
   properties:
+    otherProviders:
+      description: The members that hold further bills, if there are any. Only the patient and her guardians get this field.
+      type: array
+      items: {type: string}
     accounts:
       type: array
       items:

@@ -1,10 +1,13 @@
 package health.countersign.claims.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.claims.authorization.AuthorizationReport;
 import health.countersign.claims.report.SharedReadKey;
 import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.api.CardReadPolicy;
 import health.countersign.member.api.RequestParameterParser;
@@ -30,6 +33,8 @@ import java.util.stream.Stream;
 
 /** The endpoints that show who owes what for a patient's care, and which care the payers have authorized. */
 public final class CardAccountsApi {
+    private static final String ACCOUNTS = "accounts";
+
     private final LocalMember self;
     private final StoreExecutor store;
     private final AccessAuditor auditor;
@@ -48,7 +53,7 @@ public final class CardAccountsApi {
     }
 
     public void mount(Router router) {
-        router.get("/v1/cards/:card/accounts").handler(context -> list(context, "accounts", this::accounts));
+        router.get("/v1/cards/:card/accounts").handler(context -> list(context, ACCOUNTS, this::accounts));
         router.get("/v1/cards/:card/authorizations")
                 .handler(context -> list(context, "authorizations", this::authorizations));
     }
@@ -84,20 +89,26 @@ public final class CardAccountsApi {
         ResourceAccessPolicy access = reader.entries(session);
         if (!access.lists(card)) {
             // The entries of linked cards would tell whose card this is.
-            return new Result(serialize(name, Stream.empty()), List.of(card));
+            return new Result(serialize(name, Stream.empty(), List.of()), List.of(card));
         }
-        return new Result(
-                serialize(name, source.rows(access, card)),
-                new LinkedCardFinder(session)
-                        .of(card).stream().filter(access::lists).toList());
+        List<CardId> cards = new LinkedCardFinder(session)
+                .of(card).stream().filter(access::lists).toList();
+        List<OrganizationId> others = name.equals(ACCOUNTS) ? new OtherProviderFinder(access).of(cards) : List.of();
+        return new Result(serialize(name, source.rows(access, card), others), cards);
     }
 
     /** Serializes one row at a time, because a JSON tree takes several times the memory of its text. */
-    private static Buffer serialize(String name, Stream<? extends JsonNode> rows) {
+    private static Buffer serialize(String name, Stream<? extends JsonNode> rows, List<OrganizationId> otherProviders) {
         Buffer body = Buffer.buffer("{\"" + name + "\":[");
         int start = body.length();
         rows.forEachOrdered(
                 row -> body.appendString(body.length() > start ? "," : "").appendBytes(FhirJsonCodec.bytes(row)));
-        return body.appendString("]}");
+        body.appendString("]");
+        if (!otherProviders.isEmpty()) {
+            ArrayNode ids = JsonNodeFactory.instance.arrayNode();
+            otherProviders.forEach(provider -> ids.add(provider.value()));
+            body.appendString(",\"otherProviders\":").appendBytes(FhirJsonCodec.bytes(ids));
+        }
+        return body.appendString("}");
     }
 }

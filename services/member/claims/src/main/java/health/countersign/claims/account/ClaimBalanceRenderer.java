@@ -8,6 +8,7 @@ import health.countersign.accounts.account.Debtor;
 import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.claims.authorization.AuthorizationFlags;
 import health.countersign.claims.authorization.PatientAuthorizations;
+import health.countersign.claims.patient.BlockedPaymentDetector;
 import health.countersign.claims.patient.PatientClaims;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Section;
@@ -38,15 +39,17 @@ public record ClaimBalanceRenderer(LocalMember self) implements EntryFieldSource
         }
         PatientClaims claims = PatientClaims.of(self.epoch(), access, card);
         // Hidden or missing entries could make a state wrong.
-        boolean showsStates = claims.isComplete()
+        boolean hasAllEntries = claims.isComplete()
                 && self.reads(Section.INSURANCE)
                 && ClaimIndex.TYPES.stream().allMatch(type -> access.allows(type, card));
         AuthorizationFlags flags = new PatientAuthorizations(self, access.session(), claims).checkBills();
+        BlockedPaymentDetector payments = new BlockedPaymentDetector(self, access);
         for (JsonNode claim : claims.on(card)) {
             CurrentResourceVersion entry = claims.entry(claim);
+            boolean showsState = hasAllEntries && !payments.mayBeOutdated(entry);
             ObjectNode own = claims.book()
                     .summary(claim)
-                    .filter(summary -> showsStates)
+                    .filter(summary -> showsState)
                     .map(ClaimBalanceRenderer::accountFields)
                     .orElseGet(JSON::objectNode);
             Optional.ofNullable(claims.replacements().get(entry.name()))
@@ -54,7 +57,7 @@ public record ClaimBalanceRenderer(LocalMember self) implements EntryFieldSource
                     .ifPresent(later -> own.put(
                             "replacedBy",
                             later.card().equals(card) ? CLAIM + "/" + later.id() : later.globalReference()));
-            if (showsStates && !flags.onBill(entry.name()).isEmpty()) {
+            if (showsState && !flags.onBill(entry.name()).isEmpty()) {
                 own.set("claimFindings", AuthorizationFlags.codes(flags.onBill(entry.name())));
             }
             fields.put(CLAIM + "/" + entry.id(), own);

@@ -11,19 +11,23 @@ import health.countersign.domain.Section;
 import health.countersign.member.access.PrivacyNotice;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.billing.SettlementPolicy;
+import health.countersign.member.billing.StoredRelationshipFinder;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Detects the open claims whose payments can no longer be recorded, because the payer is no longer a party of the card,
- * or because the card is paused and the claim cannot be settled. Such a claim may have been paid. An instance serves
- * one request.
+ * Detects the claims that may have been paid without this organization's knowledge. With relationships, it has no part
+ * in such a claim. Without them, the payer is no longer a party of the card, or the card is paused and the claim cannot
+ * be settled. An instance serves one request.
  */
 public final class BlockedPaymentDetector {
     private final LocalMember self;
@@ -31,6 +35,8 @@ public final class BlockedPaymentDetector {
     private final ResourceAccessPolicy access;
     private final Map<CardId, CardState> cards = new HashMap<>();
     private final Map<CardId, SettlementPolicy> settlements = new HashMap<>();
+    private final Map<CardId, Boolean> hasWithheldClaims = new HashMap<>();
+    private final StoredRelationshipFinder relationships;
 
     private record CardState(boolean isPaused, Optional<Parties> parties) {}
 
@@ -38,16 +44,17 @@ public final class BlockedPaymentDetector {
         this.self = self;
         this.epoch = self.epoch();
         this.access = access;
+        this.relationships = new StoredRelationshipFinder(self, epoch, access.session());
     }
 
     public boolean isBlocked(CurrentResourceVersion entry, JsonNode claim, ClaimSummary summary) {
+        if (epoch.hasRelationships(Section.BILLING)) {
+            // A former party can settle its claims, also on a paused card.
+            return mayBeOutdated(entry);
+        }
         boolean awaitsPayer = ReceivableList.UNDECIDED.includes(summary, false)
                 || summary.balance(Debtor.Kind.PAYER).signum() != 0;
         if (!awaitsPayer && summary.balance().signum() == 0) {
-            return false;
-        }
-        if (epoch.hasRelationships(Section.BILLING)) {
-            // A former party can settle its claims, also on a paused card.
             return false;
         }
         CardState card = cards.computeIfAbsent(entry.card(), this::state);
@@ -58,7 +65,26 @@ public final class BlockedPaymentDetector {
     /** Returns whether the payer cannot record a decision on a request for prior authorization. */
     public boolean isDecisionBlocked(CurrentResourceVersion entry, JsonNode request) {
         CardState card = cards.computeIfAbsent(entry.card(), this::state);
-        return card.isPaused() || (!epoch.hasRelationships(Section.INSURANCE) && lacksPayer(card, entry, request));
+        return card.isPaused()
+                || (epoch.hasRelationships(Section.INSURANCE) ? mayBeOutdated(entry) : lacksPayer(card, entry, request));
+    }
+
+    /**
+     * Returns whether a withheld change may concern a claim. That applies to another provider's claim from before the
+     * feature, and to the claims of a provider that has changed its office.
+     */
+    public boolean mayBeOutdated(CurrentResourceVersion claim) {
+        if (!epoch.hasRelationships(Section.BILLING)
+                || !hasWithheldClaims.computeIfAbsent(claim.card(), this::hasWithheldClaims)) {
+            return false;
+        }
+        ResourceRepository.Content signed = new ResourceRepository(access.session()).content(claim);
+        return !relationships.isFollowedBy(self.id(), signed.change(), signed.tree());
+    }
+
+    private boolean hasWithheldClaims(CardId card) {
+        return new LinkedCardFinder(access.session())
+                .of(card).stream().anyMatch(new RestrictedChangeTable(access.session())::hasWithheldClaims);
     }
 
     private boolean lacksPayer(CardState card, CurrentResourceVersion entry, JsonNode claim) {

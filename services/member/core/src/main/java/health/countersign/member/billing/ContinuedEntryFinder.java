@@ -1,27 +1,17 @@
 package health.countersign.member.billing;
 
 import health.countersign.accounts.claim.ClaimIndex;
-import health.countersign.domain.ChangeId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Relationship;
-import health.countersign.fhir.value.FhirReference;
-import health.countersign.member.card.PayerAudience;
-import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.relationship.PayerSpecificEntries;
-import health.countersign.member.relationship.ProviderFinder;
-import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.billing.AffectedClaimFinder;
 import health.countersign.store.engine.SqlSession;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,19 +19,12 @@ import java.util.stream.Stream;
  * replaces, and the bills that it decides or pays. Authors and reviewers use it. An instance serves one change.
  */
 public final class ContinuedEntryFinder {
-    private final SqlSession session;
-    private final RelationshipResolver resolver;
-    private final Epoch epoch;
-    private final CitedVisitFinder citedVisits;
+    private final StoredRelationshipFinder relationships;
     private final AffectedClaimFinder affected;
-    private final Map<ChangeId, Header> headers = new HashMap<>();
 
     public ContinuedEntryFinder(LocalMember self, Epoch epoch, SqlSession session, AffectedClaimFinder affected) {
-        this.epoch = epoch;
-        this.session = session;
+        this.relationships = new StoredRelationshipFinder(self, epoch, session);
         this.affected = affected;
-        this.resolver = new RelationshipResolver(epoch, session);
-        this.citedVisits = new CitedVisitFinder(self, session);
     }
 
     /** Returns whether entries of a type are the payer's statements. */
@@ -76,53 +59,18 @@ public final class ContinuedEntryFinder {
 
     /** Returns the header of a stored entry. */
     public Header headerOf(CardEntry stored) {
-        return headers.computeIfAbsent(
-                stored.version().orElseThrow(),
-                change -> RestrictedEntryAccess.findHeader(session, change).orElseThrow());
+        return relationships.headerOf(stored.version().orElseThrow());
     }
 
-    /**
-     * Returns the relationship of a stored entry. For a bill from before the feature, it is resolved from the content.
-     *
-     * @param writer the member that continues the entry. If all insurers read the bill and it identifies none of them,
-     *     the insurer that responds is its payer.
-     */
+    /** Returns the relationship of a stored entry that the given member continues. */
     public Relationship relationshipOf(CardEntry stored, OrganizationId writer) {
-        Header header = headerOf(stored);
-        return header.relationship().orElseGet(() -> {
-            OrganizationId provider = new ProviderFinder(epoch, session, resolver, header.card())
-                    .find(stored.resource(), header.author(), visit -> citedHeader(stored, visit))
-                    .orElse(header.author());
-            if (!PayerSpecificEntries.REQUEST_TYPES.contains(stored.type())) {
-                return resolver.withPayer(header.card(), stored.resource(), provider);
-            }
-            boolean mayRespond = header.audience().isEmpty() && new PayerAudience(epoch).readsOnlyOwnClaims(writer);
-            return new Relationship(
-                    provider,
-                    resolver.payerOf(header.card(), stored.resource(), () -> List.of(header))
-                            .or(() -> Optional.of(writer).filter(_ -> mayRespond)));
-        });
+        return relationships.of(stored.version().orElseThrow(), stored.resource(), writer);
     }
 
-    private Optional<Header> citedHeader(CardEntry stored, FhirReference visit) {
-        return Optional.ofNullable(
-                citedVisits.headers(stored.version().orElseThrow()).get(visit.id()));
-    }
-
-    /**
-     * Returns the provider's offices that may read an entry. If the provider has no known office, an office keeps the
-     * bills that it has written.
-     */
+    /** Returns the provider's offices that may read an entry that continues the given ones. */
     public Set<OrganizationId> officesFor(Relationship relationship, List<CardEntry> continued) {
-        List<OrganizationId> offices = resolver.offices().officesOf(relationship.provider(), epoch.members());
-        return offices.isEmpty()
-                ? continued.stream()
-                        .filter(entry -> entry.version().isPresent())
-                        .map(entry -> headerOf(entry).author())
-                        .filter(author -> resolver.offices()
-                                .onlyOfficeAmong(List.of(author))
-                                .isPresent())
-                        .collect(Collectors.toSet())
-                : Set.copyOf(offices);
+        return relationships.officesFor(
+                relationship,
+                continued.stream().flatMap(entry -> entry.version().stream()).toList());
     }
 }

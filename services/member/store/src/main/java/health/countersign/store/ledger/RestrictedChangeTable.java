@@ -115,6 +115,17 @@ public record RestrictedChangeTable(SqlSession session) {
                 card.value());
     }
 
+    /** Returns the billing changes of a card that wrote a current version, and whose key this organization lacks. */
+    public List<ChangeId> withheldBills(CardId card) {
+        return session.list(
+                "SELECT DISTINCT r.change_id FROM restricted_entries r JOIN current_touches t ON t.card = r.card"
+                        + " AND t.touch = r.touch AND t.change_id = r.change_id"
+                        + " WHERE r.card = ? AND r.section = 'billing'"
+                        + " AND NOT EXISTS (SELECT 1 FROM restricted_keys k WHERE k.change_id = r.change_id)",
+                row -> new ChangeId(row.getString(1)),
+                card.value());
+    }
+
     /**
      * Removes an entry from the current state of its card, because a version that this organization cannot read has
      * replaced it. The earlier versions remain in the card's history.
