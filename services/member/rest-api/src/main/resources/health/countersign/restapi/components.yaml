@@ -212,7 +212,7 @@ responses:
       - `profile-invalid`: the organization's profile is malformed, or gives one identifier to two members.
       - `payers-mixed`: the entries concern different insurers or providers. Send one change for each.
       - `evidence-missing`: a prior authorization request must be sent to `/fhir/Claim/$submit`.
-      - `restricted-change-refused`: your organization's own review rules refuse the restricted change.
+      - `restricted-change-refused`: your organization's own review rules refuse a change that few or no others can read.
       - `base-untouched`: `bases` lists an entry that is not part of the change.
       - `change-malformed`: an entry appears twice, the change has more than 256 entries and facts in total, or `reason`
         is too long.

@@ -1,5 +1,6 @@
 package health.countersign.member.submit;
 
+import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
@@ -46,6 +47,7 @@ final class RelationshipSelector {
     private final ProposedChange change;
     private final ReviewerCardView card;
     private final RelationshipResolver resolver;
+    private final AffectedClaimFinder affected;
     private final ContinuedEntryFinder continued;
 
     /** The stored entries that the submission continues. */
@@ -66,8 +68,8 @@ final class RelationshipSelector {
         this.change = submission.asProposed(self.id(), Map.of(), List.of());
         this.card = context.card().withLinkedCards();
         this.resolver = new RelationshipResolver(epoch, context.session());
-        this.continued =
-                new ContinuedEntryFinder(self, epoch, context.session(), new AffectedClaimFinder(change, card));
+        this.affected = new AffectedClaimFinder(change, card);
+        this.continued = new ContinuedEntryFinder(self, epoch, context.session(), affected);
     }
 
     /**
@@ -137,6 +139,9 @@ final class RelationshipSelector {
 
     private Relationship relationshipOf(CardEntry entry) {
         Optional<CardEntry> stored = context.card().find(FhirReference.of(entry.name()));
+        if (stored.isEmpty() && ClaimIndex.PAYMENT_TYPES.contains(entry.type())) {
+            requireKnownPayer(entry);
+        }
         List<Relationship> inherited = continued.of(entry, stored).stream()
                 .map(other -> inherit(entry, other))
                 .distinct()
@@ -145,6 +150,17 @@ final class RelationshipSelector {
             throw MixedAudienceProblem.ofPayers(List.of());
         }
         return inherited.isEmpty() ? ofNew(entry) : inherited.getFirst();
+    }
+
+    /** A payment without its claim reaches no payer, so a mistyped or ambiguous claim number would lose it. */
+    private void requireKnownPayer(CardEntry payment) {
+        PayerAudience payers = new PayerAudience(epoch);
+        if (!payers.readsOnlyOwnClaims(self.id())
+                && epoch.members(parties).stream().filter(payers::isInsurer).count() > 1
+                && affected.hasUnidentifiedBill(payment)) {
+            throw SubmittedPayerSelector.unknown(payment.name() + " does not identify exactly one claim, and the card"
+                    + " has several insurers. Refer to the claim as 'Claim/id'.");
+        }
     }
 
     private Relationship inherit(CardEntry entry, CardEntry other) {

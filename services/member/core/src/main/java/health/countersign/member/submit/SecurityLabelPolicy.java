@@ -74,7 +74,7 @@ public record SecurityLabelPolicy(RuleSet rules) {
                     .map(finding ->
                             "%s at '%s': %s".formatted(finding.code(), finding.pointer(), catalog.get(finding.code())))
                     .collect(Collectors.joining(" "));
-            String detail = "This organization's review rules refuse the restricted change. " + reasons;
+            String detail = "This organization's review rules refuse the change. " + reasons;
             if (change.section().holdsClaims()) {
                 // A billing client gets the same code as from a reviewer.
                 String code = refusals.getFirst().code();

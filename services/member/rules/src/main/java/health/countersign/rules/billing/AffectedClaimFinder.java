@@ -57,6 +57,13 @@ public record AffectedClaimFinder(ProposedChange change, ReviewerCardView card) 
                 .distinct();
     }
 
+    /** Returns whether a part of a response or a payment refers to a bill that is unknown or ambiguous. */
+    public boolean hasUnidentifiedBill(CardEntry result) {
+        return ClaimIndex.parts(result.resource())
+                .filter(part -> Stream.of("request", "claim", "response").anyMatch(part::has))
+                .anyMatch(part -> ReferencedClaimResolver.of(part, change, card).isEmpty());
+    }
+
     private static boolean isStoredClaim(CardEntry entry) {
         return entry.type().equals("Claim") && entry.version().isPresent();
     }
