@@ -305,18 +305,23 @@ public final class InMemoryConsortium implements AutoCloseable {
     public void disableFeatures(ProtocolFeature... disabled) {
         List<String> enabled = new ArrayList<>(features);
         Stream.of(disabled).map(ProtocolFeature::wire).forEach(enabled::remove);
+        // No release has relationships without the other features.
+        enabled.remove(ProtocolFeature.RELATIONSHIPS.wire());
         amend(members -> members, member("hospital-a").self().document().sections(), enabled);
     }
 
     /**
-     * Lets all organizations sign as if every epoch so far had all protocol features. Reviewers and readers still know
-     * the real features.
+     * Lets all organizations sign as if every epoch so far had all protocol features but relationships. Reviewers and
+     * readers still know the real features.
      */
     public void signRegardless() {
         nodes.replaceAll((name, node) -> {
             LocalMember forger = assertDoesNotThrow(() -> identity(node.self().id()));
+            List<String> assumed = features.stream()
+                    .filter(feature -> !feature.equals(ProtocolFeature.RELATIONSHIPS.wire()))
+                    .toList();
             for (Amendment real : node.self().epoch().amendments()) {
-                forger.epochs().enter(InMemoryAmendments.of(real.document(), List.copyOf(features)));
+                forger.epochs().enter(InMemoryAmendments.of(real.document(), assumed));
             }
             return new MemberNode(
                     node.self(),

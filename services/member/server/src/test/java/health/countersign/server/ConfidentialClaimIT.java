@@ -71,7 +71,7 @@ class ConfidentialClaimIT extends SharedConsortiumTestBase {
 
         assertThat(responses.getJsonObject(0).encode()).contains("payer-outside");
         assertThat(responses.getJsonObject(1).encode()).doesNotContain("payer-outside");
-        assertThat(section(CLINIC, card, "billing").encode()).contains("Prairie Medicaid");
+        assertThat(section(HOSPITAL, card, "billing").encode()).contains("Prairie Medicaid");
         assertThat(section(INSURER, card, "billing").encode())
                 .contains("Example Health Plan")
                 .doesNotContain("Prairie Medicaid");
@@ -96,9 +96,9 @@ class ConfidentialClaimIT extends SharedConsortiumTestBase {
 
         assertThat(responses.getJsonObject(0).encode()).contains("claim-confidential");
         assertThat(responses.getJsonObject(1).encode()).doesNotContain("claim-confidential");
-        assertThat(section(CLINIC, card, "billing").encode()).contains(ORDINARY).doesNotContain("F11");
+        assertThat(section(CLINIC, card, "billing").encode()).doesNotContain(ORDINARY, "F11");
         assertThat(guardianView(HOSPITAL)).contains(ORDINARY, "claimState").doesNotContain("F11");
-        assertThat(read(CLINIC, "/v1/unbilled-visits?patient=" + patient).getJsonArray("visits"))
+        assertThat(read(HOSPITAL, "/v1/unbilled-visits?patient=" + patient).getJsonArray("visits"))
                 .isEmpty();
         assertThat(auditedReads(HOSPITAL, card)).contains("citation search codes");
     }
@@ -110,11 +110,13 @@ class ConfidentialClaimIT extends SharedConsortiumTestBase {
                 reference("Patient/" + patient))));
         JsonObject claim = claim("", ORDINARY)
                 .put("item", JsonArray.of(json("{sequence: 1}")))
+                .put("provider", json("{display: 'Hospital A'}"))
                 .put("prescription", reference("MedicationRequest/rx"));
 
         bill(claim);
 
         assertThat(readers(claim)).containsExactly(HOSPITAL, OFFICE, INSURER);
+        assertThat(isConfidential(claim)).isTrue();
     }
 
     @Test
@@ -126,7 +128,7 @@ class ConfidentialClaimIT extends SharedConsortiumTestBase {
                         JsonArray.of(json("{sequence: 1, diagnosisReference: ?}", reference("Condition/none"))));
         bill(claim);
 
-        assertThat(readers(claim)).contains(CLINIC);
+        assertThat(isConfidential(claim)).isFalse();
     }
 
     @Test
@@ -145,7 +147,7 @@ class ConfidentialClaimIT extends SharedConsortiumTestBase {
         JsonObject before = read(INSURER, path(claim)).getJsonObject("meta");
 
         record(restricted(diagnosis()));
-        until(() -> readers(response), List.of(HOSPITAL, OFFICE, INSURER)::equals);
+        until(() -> isConfidential(response), Boolean.TRUE::equals);
         awaitAll();
 
         JsonObject after = read(INSURER, path(claim)).getJsonObject("meta");
@@ -178,6 +180,10 @@ class ConfidentialClaimIT extends SharedConsortiumTestBase {
         return Stream.of(HOSPITAL, CLINIC, OFFICE, INSURER)
                 .filter(member -> get(member, path(resource)).statusCode() == 200)
                 .toList();
+    }
+
+    private boolean isConfidential(JsonObject resource) {
+        return read(INSURER, path(resource)).getJsonObject("meta").encode().contains("confidential");
     }
 
     private static String path(JsonObject resource) {

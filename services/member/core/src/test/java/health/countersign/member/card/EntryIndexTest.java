@@ -25,8 +25,9 @@ class EntryIndexTest extends InMemoryConsortiumTestBase {
     @BeforeEach
     void commitClaims() {
         card = consortium.openCard();
+        String draft = PATIENT + ",\"status\":\"draft\"";
         consortium.proposeAndCommit(
-                "hospital-a", change(card, entry("Claim", "c1", PATIENT), entry("Claim", "c2-0123456789ab", PATIENT)));
+                "hospital-a", change(card, entry("Claim", "c1", draft), entry("Claim", "c2-0123456789ab", draft)));
     }
 
     @Test

@@ -37,6 +37,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the protocol feature {@code large-claims} with claims that cite changes of the maximum size. */
 @Tag("campaign")
@@ -53,8 +55,10 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
 
     private CardId card;
 
-    @Test
-    void largestClaimIsApprovedAndReadableWithAllCitations() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void largestClaimIsApprovedAndReadableWithAllCitations(boolean hasRelationships) {
+        consortium.useRelationships(hasRelationships);
         recordStay();
         Submission claim = claim(MAX_PROCEDURES, CONDITIONS);
 
@@ -63,7 +67,7 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
         consortium.commit(signed);
 
         assertThat(claim.citations()).hasSize(453).allMatch(citation -> citation.leaves() == 250 * 7);
-        assertThat(signed.proposal().header().touches()).hasSize(Header.MAX_TOUCHES);
+        assertThat(signed.proposal().header().touches()).hasSize(hasRelationships ? 2 : Header.MAX_TOUCHES);
         assertThat(responses).containsKey(INSURER);
         assertThat(responses.values()).hasOnlyElementsOfType(ReviewResponse.Approval.class);
         assertThat(read(INSURER, signed).opened().orElseThrow().content().citations())
@@ -93,6 +97,7 @@ class LargeClaimTest extends InMemoryConsortiumTestBase {
 
     @Test
     void errorsNameTheLimits() {
+        consortium.useRelationships(false);
         recordStay();
 
         Problem tooManyServices = problemOf(claim(MAX_PROCEDURES + 1, 0));

@@ -14,13 +14,19 @@ import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests who reads and writes claims in a consortium with two insurers. */
+/** Tests who reads and writes claims in a consortium that has two insurers, but no relationships yet. */
 @Tag("campaign")
 class ClaimAccessTest extends ClaimTestBase {
     private static final String DRAFT = "'status':'draft'";
+
+    @BeforeEach
+    void disableRelationships() {
+        consortium.useRelationships(false);
+    }
 
     @Test
     void neitherInsurerReadsTheOthersClaimsResponsesOrPayments() {

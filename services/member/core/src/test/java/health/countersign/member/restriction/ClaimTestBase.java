@@ -20,10 +20,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Base class for tests of claims in a consortium that has two insurers, and has not enabled relationships yet. */
+/** Base class for tests of claims in a consortium that has two insurers. */
 public abstract class ClaimTestBase extends RestrictionTestBase {
     public static final String OFFICE = "billing-office";
     protected static final String SECOND = "second-insurer";
+    protected static final String BY_HOSPITAL = "'provider':{'display':'Hospital A'}";
 
     @BeforeEach
     final void addSecondInsurer() throws Exception {

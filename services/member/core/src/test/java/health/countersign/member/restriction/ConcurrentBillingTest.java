@@ -12,13 +12,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the rules about money with undecided changes, and with reviewers that read only a part of an account. */
+/**
+ * Tests the rules about money without relationships: with undecided changes, and with reviewers that read only a part
+ * of an account.
+ */
 @Tag("campaign")
 class ConcurrentBillingTest extends ClaimTestBase {
     private static final String[] PARTIES = {OFFICE, A, B, INSURER, SECOND};
 
     @BeforeEach
     void billTheFirstInsurer() {
+        consortium.useRelationships(false);
         open(PARTIES);
         write(OFFICE, bill("c1", INSURER, "HbA1c"));
     }

@@ -118,6 +118,7 @@ class ConfidentialClaimTest extends ClaimTestBase {
 
     @Test
     void laterPartyGetsNoVersionOfAPayerRestrictedClaimThatBecameConfidential() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER, SECOND);
         ProposalSubmitted shared = write(OFFICE, InMemoryConsortium.change(card, claimOver(1), claimOver(2)));
         ProposalSubmitted single = write(OFFICE, claimOver(3));
@@ -161,6 +162,7 @@ class ConfidentialClaimTest extends ClaimTestBase {
 
     @Test
     void labeledChargeOfTheOfficeIsReadByTheOnlyHospitalThatWroteToTheCard() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER);
 
         assertThat(readers(write(OFFICE, labeled("R", charge("'code':{'text':'x'}")))))
@@ -169,6 +171,7 @@ class ConfidentialClaimTest extends ClaimTestBase {
 
     @Test
     void labeledChargeOfTheOfficeIsRejectedIfEitherHospitalMayHaveTreated() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER);
         write(B, entry("Encounter", "e1", "'status':'finished','subject':{'reference':'Patient/p1'}"));
 
@@ -177,12 +180,21 @@ class ConfidentialClaimTest extends ClaimTestBase {
 
     @Test
     void doubtfulChargeWithoutABillingOfficeIsApprovedByTheAuthorOfTheRestrictedEntries() {
+        consortium.useRelationships(false);
         open(A, B, CLINIC, INSURER);
         writeRestrictedDiagnosis(ICD, "F11.20");
         Content.Entry charge = charge("'code':{'text':'x'}");
 
         assertRejected(B, marked(B, charge, true), "policy-unsatisfiable");
         assertThat(readers(write(B, marked(B, charge, false)))).containsExactly(A, B);
+    }
+
+    @Test
+    void labeledChargeWithoutAKnownProviderStaysWithItsOffice() {
+        open(A, B, OFFICE, INSURER);
+
+        assertThat(readers(write(OFFICE, labeled("R", charge("'code':{'text':'x'}")))))
+                .containsExactly(OFFICE);
     }
 
     private static Content.Entry claimOver(int total) {
@@ -200,6 +212,7 @@ class ConfidentialClaimTest extends ClaimTestBase {
 
     @Test
     void headerApprovalsAloneDoNotCommitAPayersPayment() {
+        consortium.useRelationships(false);
         billRestrictedVisit();
         Header payment = write(INSURER, aboutClaim("PaymentNotice")).proposal().header();
         ResolvedPolicy policy = new EndorsementPolicyResolver(member(A).self().epoch()).resolve(payment);
@@ -210,6 +223,7 @@ class ConfidentialClaimTest extends ClaimTestBase {
 
     @Test
     void reviewersRefuseAnAudienceWithAnOutsider() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER);
         ProposalSubmitted honest = member(OFFICE).sign(update(OFFICE, labeled("R", claim("c1", INSURER))));
 
@@ -232,7 +246,7 @@ class ConfidentialClaimTest extends ClaimTestBase {
         open(A, B, OFFICE, INSURER);
         ConfidentialCare care = new ConfidentialCare(Confidentiality.RESTRICTED, ids(A), false);
         ProposalSubmitted first = member(OFFICE)
-                .sign(update(OFFICE, claim("c1", INSURER))
+                .sign(update(OFFICE, entry("Claim", "c1", BY_HOSPITAL, insurer(INSURER)))
                         .withCare(new BilledCare(List.of(), Map.of("Claim/c1", care))));
         member(OFFICE)
                 .run(session ->

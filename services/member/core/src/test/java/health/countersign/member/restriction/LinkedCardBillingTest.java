@@ -14,20 +14,28 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a claim is not billed, answered or paid twice through a linked card. */
 @Tag("campaign")
+@ParameterizedClass
+@ValueSource(booleans = {true, false})
 class LinkedCardBillingTest extends ClaimTestBase {
 
     private static final String[] PARTIES = {OFFICE, A, B, INSURER};
     private static final String BY_NUMBER = "{'identifier':{'value':'N-1'}}";
 
+    @Parameter
+    boolean hasRelationships;
+
     private CardId first;
 
     @BeforeEach
     void billOnTheFirstCard() {
+        consortium.useRelationships(hasRelationships);
         open(PARTIES);
         first = card;
         write(OFFICE, bill("c1", "N-1", "2026-04-02"));
@@ -122,15 +130,15 @@ class LinkedCardBillingTest extends ClaimTestBase {
 
     private static Content.Entry bill(String id, String number, String day, String... more) {
         String fields = """
-                'status':'active','identifier':[{'value':'%s'}],'total':{'value':200},%s,
+                'status':'active','identifier':[{'value':'%s'}],'total':{'value':200},%s,%s,
                 'item':[{'sequence':1,'productOrService':{'text':'HbA1c'},'servicedDate':'%s'}]
-                """.formatted(number, insurer(INSURER), day);
+                """.formatted(number, BY_HOSPITAL, insurer(INSURER), day);
         return entry(
                 "Claim", id, Stream.concat(Stream.of(fields), Stream.of(more)).toArray(String[]::new));
     }
 
     private static Content.Entry payment(String id, String claim) {
-        return entry("PaymentNotice", id, "'status':'active','amount':{'value':200},'request':" + claim);
+        return entry("PaymentNotice", id, BY_HOSPITAL, "'status':'active','amount':{'value':200},'request':" + claim);
     }
 
     private static Content.Entry patientPayment(String id, int amount) {
@@ -141,7 +149,7 @@ class LinkedCardBillingTest extends ClaimTestBase {
     }
 
     private static Content.Entry response(String claim) {
-        return entry("ClaimResponse", "r1", "'status':'active','outcome':'complete','request':" + claim);
+        return entry("ClaimResponse", "r1", "'requestor':{'display':'Hospital A'}", "'status':'active','outcome':'complete','request':" + claim);
     }
 
     private static String literal(String id) {

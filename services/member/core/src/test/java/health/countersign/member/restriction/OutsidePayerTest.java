@@ -18,18 +18,21 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an insurer reads only the claims that name it, even if it is the only insurer. */
 @Tag("campaign")
 class OutsidePayerTest extends ClaimTestBase {
     private static final String MEDICAID = "'insurer':{'identifier':{'value':'70009'},'display':'Prairie Medicaid'}";
     private static final String COVERED = "'insurance':[{'focal':true,'coverage':{'reference':'Coverage/plan'}}]";
-    private static final String BY_HOSPITAL = "'provider':{'display':'Hospital A'}";
     private static final String PRIOR =
             "'related':[{'claim':{'reference':'Claim/c1'},'relationship':{'coding':[{'code':'prior'}]}}]";
 
-    @Test
-    void onlyInsurerReadsNeitherAnOutsideClaimNorItsPayment() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyInsurerReadsNeitherAnOutsideClaimNorItsPayment(boolean hasRelationships) {
+        consortium.useRelationships(hasRelationships);
         removeSecondInsurer();
         open(A, B, OFFICE, INSURER);
         write(INSURER, entry("Coverage", "plan", "'status':'active','payor':[{'identifier':{'value':'70009'}}]"));
@@ -42,7 +45,7 @@ class OutsidePayerTest extends ClaimTestBase {
                         write(OFFICE, entry("CoverageEligibilityRequest", "e1", MEDICAID)),
                         write(OFFICE, entry("Invoice", "i1", "'status':'issued'"))))
                 .noneMatch(change -> canDecrypt(INSURER, change))
-                .allMatch(change -> canDecrypt(B, change));
+                .allMatch(change -> canDecrypt(B, change) != hasRelationships);
         assertThat(List.of("c1", "c2", "c3")).allMatch(id -> payerOf(id).isEmpty());
     }
 
@@ -100,6 +103,7 @@ class OutsidePayerTest extends ClaimTestBase {
 
     @Test
     void storedClaimAndItsReplacementKeepAPayerThatNoProfileLists() {
+        consortium.useRelationships(false);
         removeSecondInsurer();
         open(A, B, OFFICE, INSURER);
         writeProfile(OFFICE, accepted(INSURER, "payerId", "70009"));
@@ -143,7 +147,7 @@ class OutsidePayerTest extends ClaimTestBase {
 
         ProposalSubmitted claim = member(OFFICE).sign(update(OFFICE, entry("Claim", "c1", payer)));
 
-        assertThat(claim.proposal().header().audience()).isEmpty();
+        assertThat(claim.proposal().header().relationship().orElseThrow().payer()).isEmpty();
     }
 
     @Test
@@ -195,11 +199,11 @@ class OutsidePayerTest extends ClaimTestBase {
     }
 
     private Optional<String> payerOf(String claim) {
-        return member(A).read(session -> {
+        return member(OFFICE).read(session -> {
             ResourceRepository resources = new ResourceRepository(session);
             CurrentResourceVersion entry =
                     resources.onCard(card, Optional.of("Claim"), claim).orElseThrow();
-            return new RelationshipResolver(member(A).self().epoch(), session)
+            return new RelationshipResolver(member(OFFICE).self().epoch(), session)
                     .payerOf(entry, resources.tree(entry))
                     .map(OrganizationId::value);
         });

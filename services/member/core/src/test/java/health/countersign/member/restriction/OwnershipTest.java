@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that competitors on one card cannot change each other's claims and Coverage resources. */
+/** Tests that competitors cannot change each other's claims and Coverage resources, even without relationships. */
 @Tag("campaign")
 class OwnershipTest extends ClaimTestBase {
     private static final String RIVAL = "rival-office";
@@ -40,6 +40,7 @@ class OwnershipTest extends ClaimTestBase {
 
     @BeforeEach
     void addSecondOffice() throws Exception {
+        consortium.useRelationships(false);
         Organization keys = consortium.newcomer(RIVAL);
         Organization rival = new Organization(keys.id(), RIVAL, Set.of(Role.BILLING), keys.keys());
         consortium.amend(members -> Stream.concat(members, Stream.of(rival)));

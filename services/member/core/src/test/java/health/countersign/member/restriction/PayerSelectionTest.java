@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which insurer reads a change whose payer is not obvious. */
 @Tag("campaign")
@@ -46,7 +48,8 @@ class PayerSelectionTest extends ClaimTestBase {
         String details = "'detail':[{'request':{'reference':'Claim/c1'}},{%s}]";
 
         assertRejected(OFFICE, update(OFFICE, PAYMENT), "payer-unknown");
-        assertRejected(OFFICE, update(OFFICE, entry("PaymentReconciliation", "r1", ACTIVE)), "payer-unknown");
+        assertThat(insurersReading(write(OFFICE, entry("PaymentReconciliation", "advance", ACTIVE))))
+                .isEmpty();
         assertRejected(
                 OFFICE,
                 update(OFFICE, entry("PaymentReconciliation", "r1", details.formatted(BY_NUMBER))),
@@ -113,8 +116,10 @@ class PayerSelectionTest extends ClaimTestBase {
         assertRejected(OFFICE, update(OFFICE, claim), "payer-unknown");
     }
 
-    @Test
-    void consentSharesClaimsWithAProviderButNotWithAnotherInsurer() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void consentSharesClaimsWithAProviderOnlyWithoutRelationshipsAndNeverWithAnotherInsurer(boolean hasRelationships) {
+        consortium.useRelationships(hasRelationships);
         open(A, B, OFFICE, INSURER);
         ProposalSubmitted before = write(OFFICE, claim("c1", INSURER));
         for (String reader : List.of(CLINIC, SECOND)) {
@@ -126,7 +131,7 @@ class PayerSelectionTest extends ClaimTestBase {
 
         assertThat(member(SECOND).names(card)).contains("Patient/p1");
         assertThat(List.of(before, after))
-                .allMatch(change -> canDecrypt(CLINIC, change))
+                .allMatch(change -> canDecrypt(CLINIC, change) != hasRelationships)
                 .noneMatch(change -> canDecrypt(SECOND, change));
     }
 
