@@ -39,6 +39,18 @@ class RestrictedBillingIT extends MemberApiTestBase {
         expect(202, bill(card, "e1"));
     }
 
+    @Test
+    void claimOnAPausedCardNamesThePauseInsteadOfAMissingCitation() {
+        String card = open(patient);
+        committed(OFFICE, commit("hospital-a", card, encounter(patient)));
+        JsonObject optOut = exclusion(patient, "hospital-b");
+        optOut.getJsonObject("provision").remove("actor");
+        committed(OFFICE, commit("hospital-a", card, optOut));
+
+        assertThat(expect(409, bill(card, "e1")).bodyAsJsonObject().getString("code"))
+                .isEqualTo("sharing-paused");
+    }
+
     /** Writes a labeled entry in an ordinary change, as release 0.5.0 did in its privacy mode "legacy". */
     private void shareDespiteLabel(String card, JsonObject resource) throws Exception {
         Submission unlabeled = Submission.of(

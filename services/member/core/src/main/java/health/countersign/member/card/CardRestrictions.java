@@ -7,6 +7,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.RestrictionTable;
@@ -98,6 +99,19 @@ public record CardRestrictions(List<StoredRestriction> all) {
     /** Returns whether a card with these parties is paused, and no automatic handover will end the pause. */
     public boolean pauseIndefinitely(Epoch epoch, Parties parties) {
         return pause(epoch, parties) && !leaveEnoughParties(epoch, parties);
+    }
+
+    /** Returns the error for a change that a paused card does not accept. */
+    public static ProblemException paused() {
+        return paused("The card accepts no new entries, except the responses and payments for this organization's"
+                + " earlier claims. Either the patient has opted out of sharing, or too few parties remain to"
+                + " countersign without the excluded organizations. Send the change again after the restriction"
+                + " has ended or a replacement party has been added.");
+    }
+
+    /** Returns the error for a change to a paused card, with a specific explanation. */
+    public static ProblemException paused(String detail) {
+        return new ProblemException(409, "sharing-paused", "Sharing is paused", detail);
     }
 
     /** Returns whether the parties that are not restricted could go on countersigning changes without the others. */

@@ -5,6 +5,7 @@ import health.countersign.domain.Citation;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.DisclosableField;
 import health.countersign.domain.Section;
+import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
@@ -15,6 +16,7 @@ import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.RequiredCitationFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
+import health.countersign.store.ledger.CardTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
@@ -123,12 +125,24 @@ public final class ClaimCitationCollector {
                 return Future.succeededFuture(submission);
             }
             return needsRemote
-                    ? store.read(session -> MedicalReaderList.of(self, session, card, now))
+                    ? store.read(session -> readersOfUnpausedCard(session, card, now))
                             .compose(readers -> fetcher.orElseThrow().fetch(card, readers, uncited))
                             .compose(citations -> store.read(session -> new ClaimCardAndReferenceCorrector(session)
                                     .complete(submission.withCitations(citations))))
                     : store.read(session -> submission.withCitations(citeLocally(session, card, uncited, now)));
         });
+    }
+
+    /** The readers of a paused card supply no citations, and the caller should learn the reason instead. */
+    private MedicalReaderList readersOfUnpausedCard(SqlSession session, CardId card, Instant now) {
+        CardRestrictions restrictions = CardRestrictions.committed(session, card, now);
+        if (new CardTable(session)
+                .parties(card)
+                .filter(parties -> restrictions.pauseIndefinitely(self.epoch(), parties))
+                .isPresent()) {
+            throw CardRestrictions.paused();
+        }
+        return MedicalReaderList.of(self, session, card, now);
     }
 
     /**

@@ -42,7 +42,7 @@ record SettlementAudienceSelector(Epoch epoch, SubmissionDependencyResolver cont
                         .distinct()
                         .toList();
         if (audiences.size() > 1) {
-            throw SubmissionRestrictionGuard.paused("The patient has restricted sharing, and different organizations"
+            throw CardRestrictions.paused("The patient has restricted sharing, and different organizations"
                     + " keep the claims that this change settles. Send a separate change for each claim.");
         }
         return audiences.isEmpty() ? ordinary : Optional.of(requireReviewer(audiences.get(0), parties));
@@ -72,7 +72,7 @@ record SettlementAudienceSelector(Epoch epoch, SubmissionDependencyResolver cont
         if (audience.members().stream()
                 .map(Organization::id)
                 .noneMatch(member -> !member.equals(context.self().id()) && epoch.isParty(parties, member))) {
-            throw SubmissionRestrictionGuard.paused("The patient has restricted sharing, and no other party keeps this"
+            throw CardRestrictions.paused("The patient has restricted sharing, and no other party keeps this"
                     + " claim, so nobody could countersign the change. Send it again after the pause.");
         }
         return audience;

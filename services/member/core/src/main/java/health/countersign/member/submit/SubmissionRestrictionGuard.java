@@ -48,11 +48,7 @@ record SubmissionRestrictionGuard(LocalMember self, Epoch epoch, SqlSession sess
     private RuntimeException failure(Violation violation) {
         return switch (violation) {
             case HANDOVER_PENDING -> DependencyPendingException.removalOfExcludedParty();
-            case PAUSED ->
-                paused("The card accepts no new entries, except the responses and payments for this organization's"
-                        + " earlier claims. Either the patient has opted out of sharing, or too few parties remain to"
-                        + " countersign without the excluded organizations. Send the change again after the restriction"
-                        + " has ended or a replacement party has been added.");
+            case PAUSED -> CardRestrictions.paused();
             case HANDOVER ->
                 violated("The new parties include an organization with which the patient does not share this card.");
             case READER ->
@@ -73,10 +69,6 @@ record SubmissionRestrictionGuard(LocalMember self, Epoch epoch, SqlSession sess
                 violated("An excluded organization cannot alter its own exclusion. The patient can end it at"
                         + " another party.");
         };
-    }
-
-    static ProblemException paused(String detail) {
-        return new ProblemException(409, "sharing-paused", "Sharing is paused", detail);
     }
 
     private static ProblemException violated(String detail) {
