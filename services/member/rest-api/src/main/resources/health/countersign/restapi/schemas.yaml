@@ -86,7 +86,8 @@ Submission:
         Omit this field, because the service derives the facts from the entries. A *fact* is a business event that only
         one change may record, such as `billed|Encounter/1` for a claim. Only one change can be committed on top of a
         given version of a fact, which prevents duplicate billing and payment. Other organizations refuse a change whose
-        facts do not follow from its entries.
+        facts do not follow from its entries. With the protocol feature `relationships`, the changes of a claim form one
+        sequence instead, and this field has no effect on them.
       type: [array, "null"]
       items: {type: string}
     citations:
