@@ -2,11 +2,14 @@ package health.countersign.claims.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Relationship;
 import health.countersign.domain.Role;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.billing.CitedVisitFinder;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.store.engine.SqlSession;
@@ -27,7 +30,7 @@ final class ClaimBillingFinder {
     /**
      * The members behind a claim or an earlier check.
      *
-     * @param provider the treating organization; empty if a billing office has cited no visit
+     * @param provider the treating organization; empty if the claim of a billing office identifies none
      * @param office the member that billed
      */
     record Billing(Optional<OrganizationId> provider, OrganizationId office) {}
@@ -112,6 +115,11 @@ final class ClaimBillingFinder {
 
     private Billing billing(CurrentResourceVersion claim) {
         ResourceRepository.Content content = resources.content(claim);
+        Optional<Relationship> relationship =
+                RestrictedEntryAccess.findHeader(session, content.change()).flatMap(Header::relationship);
+        if (relationship.isPresent()) {
+            return new Billing(relationship.map(Relationship::provider).filter(this::treatsPatients), content.author());
+        }
         if (treatsPatients(content.author())) {
             return new Billing(Optional.of(content.author()), content.author());
         }

@@ -24,6 +24,13 @@ class PayeeResolverTest extends CheckTestBase {
     }
 
     @Test
+    void theProviderThatAnOfficeNamesIsThePayee() {
+        bill(OFFICE, "Doe", "C100");
+
+        assertThat(resolve(NPI, DOE)).isEqualTo(parties(A, OFFICE));
+    }
+
+    @Test
     void refusesACheckForTheClaimsOfTwoProviders() {
         bill(A, "Doe", "C100");
         bill(B, "Roe", "C200");
