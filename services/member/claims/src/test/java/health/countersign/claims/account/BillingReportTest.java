@@ -59,6 +59,7 @@ class BillingReportTest extends ClaimTestBase {
 
     @Test
     void pagesSkipACardWhoseClaimsAreLocked() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER);
         write(OFFICE, bill("c1", INSURER));
         CardId readable = card;
@@ -93,6 +94,7 @@ class BillingReportTest extends ClaimTestBase {
 
     @Test
     void insurerDoesNotGetAnotherPayersClaimThatItCanRead() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER, SECOND);
         writeForBothInsurers(InMemoryConsortium.change(card, bill("c1", INSURER), bill("c2", SECOND)));
 
@@ -102,6 +104,7 @@ class BillingReportTest extends ClaimTestBase {
 
     @Test
     void insurersAccountsHaveNoEntriesOfAnotherPayer() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER, SECOND);
         String number = "'identifier':[{'value':'same'}]";
         writeForBothInsurers(InMemoryConsortium.change(
@@ -141,6 +144,7 @@ class BillingReportTest extends ClaimTestBase {
 
     @Test
     void readerByConsentGetsNoWrongStateWhileItLacksKeys() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER);
         write(OFFICE, bill("c1", INSURER));
         write(INSURER, PAID);
@@ -253,13 +257,14 @@ class BillingReportTest extends ClaimTestBase {
     }
 
     private static Content.Entry bill(String id, String payer) {
-        return entry("Claim", id, insurer(payer), TOTAL, "'identifier':[{'value':'%s'}]".formatted(id));
+        return entry("Claim", id, BY_HOSPITAL, insurer(payer), TOTAL, "'identifier':[{'value':'%s'}]".formatted(id));
     }
 
     private static Content.Entry bill(String id, String payer, String visit) {
         return entry(
                 "Claim",
                 id,
+                BY_HOSPITAL,
                 insurer(payer),
                 TOTAL,
                 "'identifier':[{'value':'%s'}],'item':[{'encounter':[{'reference':'%s'}]}]".formatted(id, visit));

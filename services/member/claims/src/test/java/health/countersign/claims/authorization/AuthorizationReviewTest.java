@@ -2,6 +2,7 @@ package health.countersign.claims.authorization;
 
 import static health.countersign.member.InMemoryConsortium.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import health.countersign.accounts.authorization.PasExtension;
 import health.countersign.domain.ChangeRef;
@@ -90,6 +91,7 @@ class AuthorizationReviewTest extends EvidenceTestBase {
 
     @Test
     void refusesRewritesAndForeignAuthors() {
+        consortium.useRelationships(false);
         openAndRequest();
         write(INSURER, decision("d", "A1", NOW));
 
@@ -103,12 +105,23 @@ class AuthorizationReviewTest extends EvidenceTestBase {
     }
 
     @Test
+    void relationshipKeepsForeignAuthorsOutAndItsReviewersRefuseRewrites() {
+        openAndRequest();
+        write(INSURER, decision("d", "A1", NOW));
+
+        assertThat(refusal(A, sign(INSURER, entry("ClaimResponse", "d", "'status':'entered-in-error'"))))
+                .containsExactly("authorization-rewritten");
+        assertThat(refusal(INSURER, sign(A, claim("q", INSURER)))).containsExactly("authorization-rewritten");
+        assertThatThrownBy(() -> sign(SECOND, decision("other", "A3", NOW))).hasMessageContaining("provider-unknown");
+    }
+
+    @Test
     void followsAnAuthorizationToALinkedCard() {
         openAndRequest();
         submitRequest(A, request("q2", UPDATES_REQUEST));
         write(INSURER, decision("q2"));
         openLinked(MEMBERS);
-        write(OFFICE, entry("Claim", "b", insurer(INSURER), itemWithNumber("PA7"), "'total':{'value':900}"));
+        write(OFFICE, entry("Claim", "b", BY_HOSPITAL, insurer(INSURER), itemWithNumber("PA7"), "'total':{'value':900}"));
         Content.Entry denial = entry("ClaimResponse", "r", """
                 'status':'active','outcome':'complete','request':{'reference':'Claim/b'},'adjudication':[{
                 'category':{'coding':[{'code':'CO'}]},'reason':{'coding':[{'code':'197'}]},'amount':{'value':900}}]

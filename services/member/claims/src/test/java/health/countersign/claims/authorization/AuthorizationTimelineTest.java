@@ -75,7 +75,7 @@ class AuthorizationTimelineTest extends AuthorizationReportTestBase {
     void onlyTheRequestersApprovalConfirmsADecisionEvenAfterTheCommit() {
         ProposalSubmitted decision = signDecision("q1", "A1", 30);
         Map<String, ReviewResponse> responses = consortium.deliver(decision);
-        consortium.commit(decision, Set.of(OFFICE), List.of((ReviewResponse.Approval) responses.get(B)));
+        consortium.commit(decision, Set.of(OFFICE), List.of());
         assertThat(values(timelines(OFFICE).get(0), "elapsedSeconds", "timesConfirmed"))
                 .isEqualTo("60 false");
 

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a check does not change if the posting on the patient's card could not follow. */
+/** Tests that a check does not change if its posting could not follow, which happens only without relationships. */
 class BlockedAssignmentTest extends CheckTestBase {
     private final Vertx vertx = Vertx.vertx();
 
@@ -38,6 +38,7 @@ class BlockedAssignmentTest extends CheckTestBase {
 
     @Test
     void lineStaysOnTheWorkListIfTheOfficeDoesNotKeepTheClaimOnAPausedCard() {
+        consortium.useRelationships(false);
         CardId card = bill(A, "Lee", "N1");
         consortium.write(A, InMemoryConsortium.change(card, RestrictionFixtures.optOut("active")));
         CardId check = storeCheck();
@@ -49,6 +50,7 @@ class BlockedAssignmentTest extends CheckTestBase {
 
     @Test
     void assignmentIsNotUndoneAfterItsAuthorHasLeftTheCard() {
+        consortium.useRelationships(false);
         CardId card = bill(OFFICE, "Lee", "N1");
         CardId check = storeCheck();
         StoredAssignment assignment = new StoredAssignment(

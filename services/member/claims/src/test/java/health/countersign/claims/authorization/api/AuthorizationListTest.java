@@ -26,6 +26,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the lists of prior authorizations, both before and after their cards are indexed. */
 @Tag("campaign")
@@ -60,8 +62,10 @@ class AuthorizationListTest extends AuthorizationReportTestBase {
         assertThat(allPages(filtered(B, INSURER, 2025))).isEmpty();
     }
 
-    @Test
-    void followsBillsOnLinkedCardsLocksAndErasures() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void followsBillsOnLinkedCardsLocksAndErasures(boolean hasRelationships) {
+        consortium.useRelationships(hasRelationships);
         open(A, B, OFFICE, INSURER);
         CardId first = card;
         requestMri(A, "q1", 0);
@@ -78,7 +82,8 @@ class AuthorizationListTest extends AuthorizationReportTestBase {
 
         card = first;
         write(A, RestrictionFixtures.optOut("active"));
-        assertList(AuthorizationList.ALL);
+        // In a relationship, the office keeps its provider's requests on a locked card.
+        assertList(AuthorizationList.ALL, hasRelationships ? new String[] {"q1"} : new String[0]);
         write(A, RestrictionFixtures.optOut("inactive"));
         assertList(AuthorizationList.ALL, "q1");
 
