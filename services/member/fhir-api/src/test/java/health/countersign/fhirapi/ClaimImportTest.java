@@ -61,7 +61,7 @@ class ClaimImportTest {
 
         assertThat(results.get(0)).isEqualTo("written");
         assertThat(results.get(1)).startsWith("403").endsWith("Send the Claim in a separate request.");
-        assertThat(results.get(2)).startsWith("403").doesNotContain("separate");
+        assertThat(results.get(2)).startsWith("403").endsWith("Send the ClaimResponse in a separate request.");
         assertThat(server.send(HOSPITAL, List.of(claim("c1", INSURER)))).containsExactly("written");
     }
 

@@ -29,6 +29,7 @@ class StoredAdjustmentReferenceTest extends InMemoryConsortiumTestBase {
 
     @Test
     void patientGetsTheResponseWithoutAnotherPatientsReference() {
+        consortium.useRelationships(false);
         CardId card =
                 consortium.openCard(HOSPITAL.value(), InMemoryConsortium.entry("Patient", "p1", "\"active\":true"));
         Content.Entry response = InMemoryConsortium.entry("ClaimResponse", "r1", """

@@ -19,7 +19,7 @@ record OtherProviderFinder(ResourceAccessPolicy access) {
         return cards.stream()
                 .filter(card -> access.ownCards().contains(card) && access.caller().isPatientOrGuardian())
                 .filter(card -> access.allows("Claim", card))
-                .flatMap(card -> restricted.withheldBills(card).stream())
+                .flatMap(card -> restricted.withheldClaims(card).stream())
                 .flatMap(change -> RestrictedEntryAccess.findHeader(access.session(), change).stream())
                 .filter(header -> header.isPayerRestricted() || !access.conceals(header))
                 .flatMap(header -> header.relationship().stream())

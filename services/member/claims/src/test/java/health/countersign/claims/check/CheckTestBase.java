@@ -102,7 +102,7 @@ abstract class CheckTestBase extends InMemoryConsortiumTestBase {
     CardId bill(String author, String family, String number) {
         CardId card = consortium.openCard(
                 A, resource("Patient", "p1", "'name':[{'family':'%s','given':['Ann']}]".formatted(family)));
-        String provider = author.equals(OFFICE) ? A : author;
+        String provider = author.equals(OFFICE) ? "Hospital A" : "";
         consortium.write(author, InMemoryConsortium.change(card, resource("Claim", "c1", """
                 'patient':{'reference':'Patient/p1'},'identifier':[{'value':'%s'}],
                 'provider':{'identifier':{'value':'77'},'display':'%s'},'insurer':{'display':'Insurer'},

@@ -202,7 +202,7 @@ class ChartCasesTest {
         return load(name, MEMBER);
     }
 
-    /** Imports a file. The hospital registers its patient, and the author writes the other entries. */
+    /** Imports a file. The hospital registers its patient, and the author writes and reads the other entries. */
     private static ImportedCase load(String name, String author) {
         Path file = SampleDataLocator.sharedPath("cases/chart").resolve(name + ".json");
         JsonNode bundle = FhirJsonCodec.readExact(Uncheck.get(() -> Files.readAllBytes(file)));
@@ -216,7 +216,7 @@ class ChartCasesTest {
                         .skip(1))
                 .allMatch("written"::equals);
         String patient = bundle.at("/entry/0/fullUrl").asText().replace("urn:uuid:", "");
-        return new ImportedCase(server.consortium().member(MEMBER), server.card(MEMBER, "Patient", patient), patient);
+        return new ImportedCase(server.consortium().member(author), server.card(MEMBER, "Patient", patient), patient);
     }
 
     /** The responses about one patient, as texts. */

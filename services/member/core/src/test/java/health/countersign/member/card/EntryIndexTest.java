@@ -25,9 +25,9 @@ class EntryIndexTest extends InMemoryConsortiumTestBase {
     @BeforeEach
     void commitClaims() {
         card = consortium.openCard();
-        String draft = PATIENT + ",\"status\":\"draft\"";
+        String fields = PATIENT + ",\"insurer\":{\"display\":\"Insurer\"}";
         consortium.proposeAndCommit(
-                "hospital-a", change(card, entry("Claim", "c1", draft), entry("Claim", "c2-0123456789ab", draft)));
+                "hospital-a", change(card, entry("Claim", "c1", fields), entry("Claim", "c2-0123456789ab", fields)));
     }
 
     @Test

@@ -127,7 +127,7 @@ class StoredCardViewTest extends InMemoryConsortiumTestBase {
 
     private static Content.Entry claim(String id, String identifier) {
         return entry("Claim", id, """
-                "patient":{"reference":"Patient/p1"},"identifier":[{"value":"%s"}]
+                "patient":{"reference":"Patient/p1"},"identifier":[{"value":"%s"}],"insurer":{"display":"Insurer"}
                 """.formatted(identifier));
     }
 

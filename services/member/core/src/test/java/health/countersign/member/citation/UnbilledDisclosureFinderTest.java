@@ -73,7 +73,8 @@ class UnbilledDisclosureFinderTest extends InMemoryConsortiumTestBase {
 
     private void bill(String visit) {
         consortium.proposeAndCommit("billing-office", change(card, entry("Claim", "c1", """
-                    "status":"active","item":[{"sequence":1,"encounter":[{"reference":"Encounter/%s"}]}]\
+                    "status":"active","provider":{"display":"Hospital A"},
+                    "item":[{"sequence":1,"encounter":[{"reference":"Encounter/%s"}]}]\
                     """.formatted(visit))));
     }
 

@@ -87,7 +87,7 @@ public class BundleCardResolverTest {
     @Test
     void assignsPaymentToCardOfClaimByIdentifier() {
         consortium.write(
-                "billing-office",
+                "hospital-a",
                 InMemoryConsortium.change(
                         ida,
                         InMemoryConsortium.entry(

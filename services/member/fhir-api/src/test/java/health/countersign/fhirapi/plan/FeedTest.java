@@ -228,7 +228,8 @@ public class FeedTest extends NightlyExportFixture {
         String claim = """
             {"resourceType":"Claim","id":"c1","status":"active","use":"claim","created":"2026-03-10",
             "type":{"text":"professional"},"priority":{"text":"normal"},"patient":{"reference":"%s"},
-            "provider":{"display":"Practice"},"insurance":[{"sequence":1,"focal":true,"coverage":{"display":"Plan"}}],
+            "provider":{"display":"Hospital A"},
+            "insurance":[{"sequence":1,"focal":true,"coverage":{"display":"Plan"}}],
             "item":[{"sequence":1,"productOrService":{"text":"visit"},"encounter":[{"reference":"%s"}]}]}\
             """;
         send(A, posts(IdScheme.FILE, MONDAY));

@@ -115,12 +115,12 @@ public record RestrictedChangeTable(SqlSession session) {
                 card.value());
     }
 
-    /** Returns the billing changes of a card that wrote a current version, and whose key this organization lacks. */
-    public List<ChangeId> withheldBills(CardId card) {
+    /** Returns the billing and insurance changes of a card that wrote a current version, and whose key is lacking. */
+    public List<ChangeId> withheldClaims(CardId card) {
         return session.list(
                 "SELECT DISTINCT r.change_id FROM restricted_entries r JOIN current_touches t ON t.card = r.card"
                         + " AND t.touch = r.touch AND t.change_id = r.change_id"
-                        + " WHERE r.card = ? AND r.section = 'billing'"
+                        + " WHERE r.card = ? AND r.section <> 'medical'"
                         + " AND NOT EXISTS (SELECT 1 FROM restricted_keys k WHERE k.change_id = r.change_id)",
                 row -> new ChangeId(row.getString(1)),
                 card.value());
