@@ -111,7 +111,8 @@ final class BilledClaim {
         }
         List<ClaimDecision> leading = leadingDecisions();
         if (leading.isEmpty()) {
-            return decided;
+            // A self-pay claim waits for no decision.
+            return addressee.isPatient() && charge.isPresent() ? decided.after(Event.PAY_IN_PART) : decided;
         }
         // Without a charge, a response can neither pay the claim nor imply a denial by its adjustments.
         boolean isDenied = leading.stream()

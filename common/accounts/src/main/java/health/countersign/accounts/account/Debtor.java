@@ -23,6 +23,9 @@ public record Debtor(Kind kind, String id, String name) {
 
     /** Returns the debtor for a payer. A claim can also name its payer only by a reference or by its coverage. */
     static Debtor of(Payer payer) {
+        if (payer.isPatient()) {
+            return PATIENT;
+        }
         String name = payer.name().isEmpty()
                 ? payer.insurance().at("/coverage/display").asText()
                 : payer.name();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The payer that has responded to a claim.
@@ -13,6 +14,8 @@ import java.util.List;
  * @param insurance the payer's entry in {@code Claim.insurance}; missing if the claim does not list the payer
  */
 public record Payer(JsonNode reference, JsonNode insurance) {
+    private static final Pattern SELF_PAY = Pattern.compile("(self|private)[- ]?pay", Pattern.CASE_INSENSITIVE);
+
     /**
      * Finds the author of a response among the claim's payers, by id and then by name. A response that identifies no
      * other payer is attributed to the payer to which the claim was sent.
@@ -80,6 +83,12 @@ public record Payer(JsonNode reference, JsonNode insurance) {
     /** Returns a string that identifies the payer across claims. */
     public String key() {
         return id().isEmpty() ? name() : id();
+    }
+
+    /** Returns whether the claim states that the patient pays it herself, in place of a payer's name. */
+    public boolean isPatient() {
+        String stated = reference.isEmpty() ? insurance.at("/coverage/display").asText() : name();
+        return id().isEmpty() && SELF_PAY.matcher(stated.strip()).matches();
     }
 
     public boolean isAddressee() {
