@@ -215,7 +215,7 @@ class AmendingTest {
         assertThat(service.epoch().version()).isEqualTo(3);
         assertThat(service.epoch().features()).isEqualTo(released);
         String missing = "authorization, checks, compression, confidential-claims, directory, large-claims,"
-                + " relocation, restrictions, roles";
+                + " relationships, relocation, restrictions, roles";
         assertStatusShows("Protocol features that are not enabled: " + missing);
         as("clinic", "amend --withheld-entries hide").is(ExitCode.USAGE, "enabled the protocol feature 'restrictions'");
         String enabling = as("clinic", "amend")

@@ -18,14 +18,18 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an organization keeps the financial record of its own claims on a locked card, and nothing else. */
 @Tag("campaign")
 class OwnFinancialRecordTest extends BillingTestBase {
     private static final String BILLS_VISIT = "'item':[{'encounter':[{'reference':'Encounter/v1'}]}]";
 
-    @Test
-    void optOutLeavesAPaidClaimPaidForItsAuthorItsProviderAndItsPayer() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void optOutLeavesAPaidClaimPaidForItsAuthorItsProviderAndItsPayer(boolean hasRelationships) {
+        consortium.useRelationships(hasRelationships);
         billAndPayVisit();
 
         write(A, RestrictionFixtures.optOut("active"));
@@ -44,6 +48,7 @@ class OwnFinancialRecordTest extends BillingTestBase {
 
     @Test
     void hiddenClaimOfAnotherProviderStaysHiddenAndRaisesNoDoubt() {
+        consortium.useRelationships(false);
         billAndPayVisit();
         commit(B, bill("c2", INSURER));
         commit(INSURER, response("c2", 100));
@@ -58,6 +63,7 @@ class OwnFinancialRecordTest extends BillingTestBase {
 
     @Test
     void paymentThatAlsoConcernsAHiddenClaimIsHiddenAndFlagsTheRow() {
+        consortium.useRelationships(false);
         billAndPayVisit();
         commit(B, bill("c2", INSURER));
         String detail = "{'request':{'identifier':{'value':'%s'}},'amount':{'value':5}}";
@@ -76,6 +82,7 @@ class OwnFinancialRecordTest extends BillingTestBase {
 
     @Test
     void insurerKeepsNoClaimOfAnotherPayerThatItCouldRead() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER, SECOND);
         writeForBothInsurers(InMemoryConsortium.change(card, bill("c1", INSURER), bill("c2", SECOND)));
 
@@ -101,6 +108,7 @@ class OwnFinancialRecordTest extends BillingTestBase {
 
     @Test
     void excludedBillerKeepsItsPaymentsAndIsToldThatLaterOnesAreMissing() {
+        consortium.useRelationships(false);
         open(A, B, CLINIC, OFFICE, INSURER);
         commit(B, bill("c1", INSURER));
         commit(B, bill("c2", INSURER));
@@ -114,19 +122,23 @@ class OwnFinancialRecordTest extends BillingTestBase {
         assertThat(claimStates(OFFICE)).containsExactly("c1 paid", "c2 paid");
     }
 
-    @Test
-    void claimIsFlaggedAfterItsPayerHasLeftTheCard() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void claimIsFlaggedIfItsFormerPayerCanNoLongerPay(boolean hasRelationships) {
+        consortium.useRelationships(hasRelationships);
         open(A, B, OFFICE, INSURER, SECOND);
         commit(OFFICE, bill("c1", INSURER));
         commit(OFFICE, bill("c2", SECOND));
 
         write(A, handover(A, false, A, B, OFFICE, SECOND));
 
-        assertThat(claimStates(OFFICE)).containsExactly("c1 submitted incomplete", "c2 submitted");
+        assertThat(claimStates(OFFICE))
+                .containsExactly(hasRelationships ? "c1 submitted" : "c1 submitted incomplete", "c2 submitted");
     }
 
     @Test
     void readerKeepsThePaymentsAfterItsConsentHasEnded() {
+        consortium.useRelationships(false);
         billAndPayVisit();
         write(A, InMemoryConsortium.consent("active", CLINIC));
         exchangeKeys();
@@ -151,7 +163,7 @@ class OwnFinancialRecordTest extends BillingTestBase {
     private void billAndPayVisit() {
         open(A, B, OFFICE, INSURER);
         write(A, entry("Encounter", "v1", "'status':'finished'", "'subject':{'reference':'Patient/p1'}"));
-        commit(OFFICE, bill("c1", INSURER, BILLS_VISIT));
+        commit(OFFICE, bill("c1", INSURER, BY_HOSPITAL, BILLS_VISIT));
         commit(INSURER, response("c1", 100));
         commit(
                 OFFICE,

@@ -35,6 +35,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a paused card accepts the responses and payments for its earlier claims, and nothing else. */
 @Tag("campaign")
@@ -42,8 +44,10 @@ class PausedCardSettlementTest extends BillingTestBase {
     private static final String PAUSED = "sharing-paused";
     private static final String ACTIVE = "'status':'active'";
 
-    @Test
-    void claimIsPaidAfterAnOptOutAndOnlyItsKeepersCanDecryptThePayments() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void claimIsPaidAfterAnOptOutAndOnlyItsKeepersCanDecryptThePayments(boolean hasRelationships) {
+        consortium.useRelationships(hasRelationships);
         billVisitAndOptOut();
         assertThat(claimStates(OFFICE)).containsExactly("c1 submitted");
 
@@ -71,6 +75,7 @@ class PausedCardSettlementTest extends BillingTestBase {
 
     @Test
     void otherProviderGetsTheSettlementsOnlyAfterThePause() {
+        consortium.useRelationships(false);
         billVisitAndOptOut();
         ProposalSubmitted response = write(INSURER, response("c1", 100));
 
@@ -87,6 +92,7 @@ class PausedCardSettlementTest extends BillingTestBase {
 
     @Test
     void otherProviderRequestsTheSettlementsWhenThePeriodOfTheRestrictionEnds() {
+        consortium.useRelationships(false);
         billVisit();
         String untilTomorrow = "\"type\":\"deny\",\"period\":{\"end\":\"2026-03-02T12:00:00Z\"}";
         write(A, RestrictionFixtures.consent("opt-out", "active", "OPTOUT", untilTomorrow));
@@ -101,6 +107,7 @@ class PausedCardSettlementTest extends BillingTestBase {
 
     @Test
     void excludedKeeperCannotReplaceAnotherOrganizationsPaymentOfAnInvoice() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER);
         write(B, bill("c1", INSURER));
         write(OFFICE, entry("Invoice", "i1", ACTIVE));
@@ -112,6 +119,7 @@ class PausedCardSettlementTest extends BillingTestBase {
 
     @Test
     void excludedPartyThatDoesNotKeepTheClaimCannotDecryptItsPayment() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER);
         write(A, bill("c1", INSURER));
         write(B, bill("c2", INSURER));
@@ -135,6 +143,7 @@ class PausedCardSettlementTest extends BillingTestBase {
 
     @Test
     void authorsRejectEverythingElse() {
+        consortium.useRelationships(false);
         billVisitAndOptOut();
         String note = "'contained':[{'resourceType':'Condition','id':'d1'}]";
         String unknown = "'detail':[{'request':{'reference':'Claim/c1'}},{'request':{'identifier':{'value':'x'}}}]";
@@ -151,7 +160,21 @@ class PausedCardSettlementTest extends BillingTestBase {
     }
 
     @Test
+    void relationshipAcceptsNothingButSettlementsEither() {
+        billVisit();
+        ProposalSubmitted claim = member(OFFICE).sign(update(OFFICE, bill("c2", INSURER, BY_HOSPITAL)));
+        write(A, RestrictionFixtures.optOut("active"));
+
+        assertThat(refusal(INSURER, claim)).containsExactly("restriction-violated");
+        assertRejected(OFFICE, update(OFFICE, bill("c3", INSURER, BY_HOSPITAL)), PAUSED);
+        assertRejected(OFFICE, update(OFFICE, bill("c1", INSURER, "'status':'cancelled'")), PAUSED);
+        assertRejected(
+                OFFICE, update(OFFICE, notice("c1", "'contained':[{'resourceType':'Condition','id':'d1'}]")), PAUSED);
+    }
+
+    @Test
     void contentReviewersRefuseWhatIsNotASettlement() {
+        consortium.useRelationships(false);
         billVisit();
         ProposalSubmitted claim = member(OFFICE).sign(update(OFFICE, bill("c2", INSURER)));
         ProposalSubmitted foreign = member(B).sign(update(B, notice("c1")));
@@ -163,6 +186,7 @@ class PausedCardSettlementTest extends BillingTestBase {
 
     @Test
     void claimsWithDifferentKeepersNeedSeparateChanges() {
+        consortium.useRelationships(false);
         billVisit();
         write(B, bill("c2", INSURER));
         write(A, RestrictionFixtures.optOut("active"));
@@ -172,6 +196,7 @@ class PausedCardSettlementTest extends BillingTestBase {
 
     @Test
     void claimThatNoOtherPartyKeepsCannotBeSettledAndIsFlagged() {
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER, SECOND);
         write(A, bill("c1", A));
         write(A, RestrictionFixtures.optOut("active"));
@@ -180,8 +205,10 @@ class PausedCardSettlementTest extends BillingTestBase {
         assertThat(claimStates(A)).containsExactly("c1 submitted incomplete");
     }
 
-    @Test
-    void responseToAConfidentialClaimStaysConfidential() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void responseToAConfidentialClaimStaysConfidential(boolean hasRelationships) {
+        consortium.useRelationships(hasRelationships);
         open(A, B, OFFICE, INSURER, SECOND);
         write(A, RestrictionFixtures.labeled("R", bill("c1", INSURER)));
         write(A, RestrictionFixtures.optOut("active"));
@@ -190,7 +217,7 @@ class PausedCardSettlementTest extends BillingTestBase {
 
         assertThat(response.proposal().header().isConfidentialClaim()).isTrue();
         assertThat(readers(response)).containsExactly(A, OFFICE, INSURER);
-        assertThat(claimStates(OFFICE)).isEmpty();
+        assertThat(claimStates(OFFICE)).isEqualTo(hasRelationships ? List.of("c1 paid") : List.of());
     }
 
     @Test

@@ -10,7 +10,6 @@ import health.countersign.claims.patient.ReceivableList;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.OrganizationId;
-import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.emergency.EmergencyAccessGrant;
@@ -29,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,11 +40,6 @@ class SharedAccountTest extends BillingTestBase {
 
     private final Map<String, Content.Entry> written = new HashMap<>();
     private int day;
-
-    @BeforeEach
-    void allowCardsWithoutAnOffice() {
-        consortium.amendPolicy(Section.INSURANCE, "any(role:medical)");
-    }
 
     @Test
     void newOfficeGetsTheSameAccountsWithTheHistory() {
@@ -128,6 +121,7 @@ class SharedAccountTest extends BillingTestBase {
 
     @Test
     void readerByConsentHasTheAccountsAndCatchesUpAfterAGap() {
+        consortium.useRelationships(false);
         open(A, B, INSURER);
         billWithAppealAndCancellation();
         assertThat(rows(CLINIC)).isEmpty();
@@ -151,6 +145,18 @@ class SharedAccountTest extends BillingTestBase {
     }
 
     @Test
+    void readerByConsentGetsNoAccountOfARelationship() {
+        open(A, B, INSURER);
+        billWithAppealAndCancellation();
+
+        write(A, InMemoryConsortium.consent("active", CLINIC));
+        exchangeKeys();
+
+        assertThat(member(CLINIC).names(card)).contains("Patient/p1");
+        assertThat(rows(CLINIC)).isEmpty();
+    }
+
+    @Test
     void insurerThatReadsByConsentGetsNoAccountOfAnotherInsurer() {
         open(A, B, INSURER);
         billWithAppealAndCancellation();
@@ -164,6 +170,7 @@ class SharedAccountTest extends BillingTestBase {
 
     @Test
     void emergencyReaderHasNoAccountsAfterTheEmergency() {
+        consortium.useRelationships(false);
         open(A, B, INSURER);
         billWithAppealAndCancellation();
         member(A)

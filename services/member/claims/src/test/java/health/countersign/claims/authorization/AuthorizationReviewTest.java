@@ -109,9 +109,11 @@ class AuthorizationReviewTest extends EvidenceTestBase {
         openAndRequest();
         write(INSURER, decision("d", "A1", NOW));
 
-        assertThat(refusal(A, sign(INSURER, entry("ClaimResponse", "d", "'status':'entered-in-error'"))))
-                .containsExactly("authorization-rewritten");
-        assertThat(refusal(INSURER, sign(A, claim("q", INSURER)))).containsExactly("authorization-rewritten");
+        ProposalSubmitted ofRequest = sign(A, claim("q", INSURER));
+        ProposalSubmitted ofDecision = sign(INSURER, entry("ClaimResponse", "d", "'status':'entered-in-error'"));
+
+        assertThat(refusal(INSURER, ofRequest)).containsExactly("authorization-rewritten");
+        assertThat(refusal(A, ofDecision)).containsExactly("authorization-rewritten");
         assertThatThrownBy(() -> sign(SECOND, decision("other", "A3", NOW))).hasMessageContaining("provider-unknown");
     }
 

@@ -23,12 +23,13 @@ class ConfidentialAuthorizationTest extends EvidenceTestBase {
                         submitRequest(A, labeled("R", request("q1"))).get(1),
                         submitRequest(A, request("q2", UPDATES_FIRST)).get(1),
                         write(INSURER, decision("q2")),
-                        write(OFFICE, bill("c1", INSURER, "'insurance':[{'focal':true,'preAuthRef':['PA7']}]")),
-                        write(OFFICE, bill("c4", INSURER, X12_LINE)),
-                        write(OFFICE, bill("c2", INSURER, itemWithNumber("pa7 ")))))
+                        write(OFFICE, bill("c1", INSURER, BY_HOSPITAL, "'insurance':[{'focal':true,'preAuthRef':['PA7']}]")),
+                        write(OFFICE, bill("c4", INSURER, BY_HOSPITAL, X12_LINE)),
+                        write(OFFICE, bill("c2", INSURER, BY_HOSPITAL, itemWithNumber("pa7 ")))))
+                .allMatch(change -> change.proposal().header().isConfidentialClaim())
                 .allSatisfy(change -> assertThat(readers(change)).containsExactly(A, OFFICE, INSURER));
-        assertThat(readers(write(OFFICE, bill("c3", INSURER, itemWithNumber("PA8")))))
-                .contains(B);
+        assertThat(write(OFFICE, bill("c3", INSURER, BY_HOSPITAL, itemWithNumber("PA8"))))
+                .matches(change -> !change.proposal().header().isConfidentialClaim());
     }
 
     @Test
@@ -55,6 +56,7 @@ class ConfidentialAuthorizationTest extends EvidenceTestBase {
 
     @Test
     void requesterKeepsAnAuthorizationThatAnotherProviderBillsConfidentially() {
+        consortium.useRelationships(false);
         open(A, B, CLINIC, OFFICE, INSURER);
         submitRequest(CLINIC, request("q1"));
         write(INSURER, decision("q1"));

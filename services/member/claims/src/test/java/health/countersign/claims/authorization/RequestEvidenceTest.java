@@ -37,13 +37,13 @@ class RequestEvidenceTest extends EvidenceTestBase {
     void onlyRequesterAndPayerDecryptTheEvidenceAndASecondInsurerDecryptsNothing(String requester) {
         open(A, B, OFFICE, INSURER, SECOND);
 
-        List<ProposalSubmitted> group = submitRequest(requester, request("q1"));
+        List<ProposalSubmitted> group = submitRequest(requester, request("q1", BY_HOSPITAL));
         ProposalSubmitted decision = write(INSURER, decision("q1"));
         exchangeKeys();
 
         assertThat(readers(group.get(0))).containsExactly(requester, INSURER);
-        assertThat(readers(group.get(1))).containsExactly(A, B, OFFICE, INSURER);
-        assertThat(readers(decision)).containsExactly(A, B, OFFICE, INSURER);
+        assertThat(readers(group.get(1))).containsExactly(A, OFFICE, INSURER);
+        assertThat(readers(decision)).containsExactly(A, OFFICE, INSURER);
         assertThat(evidenceAt(INSURER, "q1")).contains(Digest.of(BUNDLE));
     }
 
@@ -60,7 +60,7 @@ class RequestEvidenceTest extends EvidenceTestBase {
         exchangeKeys();
 
         assertThat(readers(group.get(0))).containsExactly(A, INSURER);
-        assertThat(member(CLINIC).names(card)).contains("Claim/q1");
+        assertThat(member(CLINIC).names(card)).doesNotContain("Claim/q1");
         List<?> missing = member(CLINIC).read(session -> new MissingContentTable(session).of(card));
         assertThat(missing).isEmpty();
     }
@@ -73,8 +73,8 @@ class RequestEvidenceTest extends EvidenceTestBase {
 
         ProposalSubmitted bill = write(A, bill("c1", INSURER, itemWithNumber("PA7")));
 
-        assertThat(readers(bill)).containsExactly(A, B, OFFICE, INSURER);
-        for (String party : List.of(A, B, OFFICE, INSURER)) {
+        assertThat(readers(bill)).containsExactly(A, OFFICE, INSURER);
+        for (String party : List.of(A, OFFICE, INSURER)) {
             assertThat(claimStates(party)).containsExactly("c1 submitted");
             assertThat(member(party).names(card))
                     .containsExactlyInAnyOrder("Patient/p1", "Claim/q1", "ClaimResponse/to-q1", "Claim/c1");
@@ -110,6 +110,8 @@ class RequestEvidenceTest extends EvidenceTestBase {
         open(A, B, OFFICE, SECOND);
         assertThatThrownBy(() -> signRequest(A, request("q1"))).hasMessageContaining("must be another party");
 
+        // In a relationship, the payer signs whatever the policy is.
+        consortium.useRelationships(false);
         open(A, B, OFFICE, INSURER);
         consortium.amendPolicy(Section.BILLING, "any(role:medical)");
         assertThatThrownBy(() -> signRequest(A, request("q1"))).hasMessageContaining("require the payer's approval");
@@ -129,7 +131,7 @@ class RequestEvidenceTest extends EvidenceTestBase {
                 .toList();
         second.forEach(consortium::deliver);
 
-        assertThat(second).map(this::readers).containsExactly(List.of(A, INSURER), List.of(A, B, OFFICE, INSURER));
+        assertThat(second).map(this::readers).containsExactly(List.of(A, INSURER), List.of(A, OFFICE, INSURER));
         assertThat(evidenceAt(INSURER, "q1")).contains(Digest.of(BUNDLE));
     }
 

@@ -36,6 +36,8 @@ class IncrementalIndexTest extends BillingTestBase {
 
     @Test
     void partialUpdatesEqualAFullComputation() {
+        // The scenario has responses without a claim, which only a ledger from before relationships can have.
+        consortium.useRelationships(false);
         Random random = new Random(Long.getLong("seed", 1));
         RandomBillingScenario scenario = new RandomBillingScenario(random, List.of(INSURER, SECOND), cards);
         open(A, B, OFFICE, INSURER, SECOND);

@@ -195,6 +195,7 @@ class IndexBatchTest extends AuthorizationReportTestBase {
 
     @Test
     void lockedCardIsComputedByAccountAndFollowsALateVisit() {
+        consortium.useRelationships(false);
         commit(OFFICE, bill("c1", INSURER, "'item':[{'encounter':[{'reference':'Encounter/v1'}]}]"));
         ProposalSubmitted visit = member(A)
                 .signUnresolved(update(

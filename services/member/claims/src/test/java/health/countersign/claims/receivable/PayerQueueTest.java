@@ -68,7 +68,7 @@ class PayerQueueTest extends ClaimTestBase {
     @Test
     void citationDoesNotDiscloseAStoredEntryThatTheCallerCannotRead() {
         ChangeId change = bill();
-        InMemoryConsortium.MemberNode node = member(B);
+        InMemoryConsortium.MemberNode node = member(A);
         Caller caller = new Caller(node.self().id(), Set.of("user/Claim.rs"), "app", Instant.now());
 
         Optional<ObjectNode> limited = node.read(session -> new CitedCareRenderer(
@@ -76,7 +76,7 @@ class PayerQueueTest extends ClaimTestBase {
                         ResourceAccessPolicy.of(new ResourceRepository(session), caller, SmartScopeOperation.READ))
                 .render(card, change));
 
-        assertThat(citedCare(B, change).path("care")).hasSize(1);
+        assertThat(citedCare(A, change).path("care")).hasSize(1);
         assertThat(limited.orElseThrow()).hasToString("{\"care\":[],\"incomplete\":true}");
     }
 

@@ -91,6 +91,7 @@ class ReceivableIndexTest extends BillingTestBase {
 
     @Test
     void followsLocksAndLateKeys() {
+        consortium.useRelationships(false);
         reader = CLINIC;
         open(A, B, INSURER, OFFICE);
         commit(B, bill("c1", INSURER));
