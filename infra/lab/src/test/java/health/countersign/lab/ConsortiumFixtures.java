@@ -25,6 +25,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Common steps of tests that run a whole consortium. */
@@ -81,6 +82,7 @@ public final class ConsortiumFixtures {
                 clients.retrying().sendUntilFound(() -> clients.members().submit(author, card, change, key)));
     }
 
+    /** Waits for the outcome of a change. It arrives only if hospital-a is notified of that change. */
     public static Future<AcceptedChange> committed(ConsortiumClients clients, Future<Response> sent) {
         return sent.map(ConsortiumFixtures::succeeded)
                 .map(AcceptedChange::of)
@@ -89,7 +91,8 @@ public final class ConsortiumFixtures {
                             .as("%s", clients.outcomes().refusals(accepted.change()))
                             .isTrue();
                     return accepted;
-                }));
+                }))
+                .timeout(2, TimeUnit.MINUTES);
     }
 
     public static Response succeeded(Response reply) {

@@ -139,7 +139,7 @@ class LongCardIT {
     private static String claim(int index) {
         return """
                 {"resourceType":"Claim","id":"c%1$d","status":"active","use":"claim","type":{"text":"professional"},
-                 "patient":{"reference":"Patient/p1"},"created":"2026-03-10","provider":{"display":"Clinic"},
+                 "patient":{"reference":"Patient/p1"},"created":"2026-03-10","provider":{"display":"Hospital A"},
                  "priority":{"text":"normal"},"insurance":[{"sequence":1,"focal":true,"coverage":{"display":"Plan"}}],
                  "item":[{"sequence":1,"productOrService":{"text":"Service %1$d"},"net":{"value":10,"currency":"EUR"}}],
                  "total":{"value":10,"currency":"EUR"}}
