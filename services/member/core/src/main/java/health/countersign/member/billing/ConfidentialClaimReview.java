@@ -14,6 +14,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -46,9 +47,8 @@ public record ConfidentialClaimReview(SqlSession session, Header header, Content
      * accepted these entries before. Later events, such as the label on the billed visit, must not keep them public.
      */
     public boolean onlyRestricts(ProposedChange change) {
-        return header.isConfidentialClaim()
+        return restrictsCommitted(session, header, opened.content().entries())
                 && opened.resources().stream().allMatch(ConfidentialCare::canCover)
-                && opened.content().entries().stream().allMatch(this::isCommitted)
                 && change.entries().stream()
                         .filter(_ -> header.relationship().isEmpty())
                         .flatMap(entry -> UniquenessKeyBuilder.of(entry, change).stream())
@@ -56,10 +56,13 @@ public record ConfidentialClaimReview(SqlSession session, Header header, Content
                         .equals(Set.copyOf(opened.content().facts()));
     }
 
-    private boolean isCommitted(Content.Entry entry) {
-        return new EntryTable(session)
-                .current(header.card(), Optional.of(entry.type()), entry.id())
-                .filter(current -> current.body().equals(entry.body()))
-                .isPresent();
+    /** Returns whether a change is confidential, and each of its entries repeats the committed version. */
+    public static boolean restrictsCommitted(SqlSession session, Header header, List<Content.Entry> entries) {
+        EntryTable stored = new EntryTable(session);
+        return header.isConfidentialClaim()
+                && entries.stream()
+                        .allMatch(entry -> stored.current(header.card(), Optional.of(entry.type()), entry.id())
+                                .filter(current -> current.body().equals(entry.body()))
+                                .isPresent());
     }
 }

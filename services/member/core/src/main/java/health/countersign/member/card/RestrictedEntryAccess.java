@@ -1,9 +1,12 @@
 package health.countersign.member.card;
 
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.ChangeOrigin;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
+import health.countersign.domain.RelationshipRules;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
@@ -52,6 +55,12 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
                         .flatMap(base -> findHeader(session, base).stream())
                         .filter(base -> restricted || base.audience().isPresent())
                         .allMatch(base -> base.author().equals(header.author()) && base.section() == Section.MEDICAL);
+    }
+
+    /** Returns whether a change builds on no change of another relationship, according to the stored headers. */
+    public static boolean ownsBases(Epoch epoch, SqlSession session, Header header) {
+        return new RelationshipRules(epoch)
+                .ownsBases(header, base -> findHeader(session, base).map(ChangeOrigin::of));
     }
 
     private boolean mayJoinAudience(Header header, OrganizationId organization, Instant now) {

@@ -1,11 +1,9 @@
 package health.countersign.member.reviewer;
 
-import health.countersign.domain.ChangeOrigin;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Relationship;
-import health.countersign.domain.RelationshipRules;
 import health.countersign.domain.Section;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
@@ -25,10 +23,7 @@ import java.util.stream.Stream;
 record RelationshipHeaderCheck(LocalMember self, SqlSession session) {
     /** Returns the reason to refuse a change, with or without a relationship, if there is one. */
     Optional<MandatoryRefusalReason> findViolation(Epoch epoch, Header header) {
-        if (!new RelationshipRules(epoch)
-                .ownsBases(
-                        header,
-                        base -> RestrictedEntryAccess.findHeader(session, base).map(ChangeOrigin::of))) {
+        if (!RestrictedEntryAccess.ownsBases(epoch, session, header)) {
             return Optional.of(MandatoryRefusalReason.CLAIM_FOREIGN);
         }
         return header.relationship()

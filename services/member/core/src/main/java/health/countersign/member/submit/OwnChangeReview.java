@@ -2,7 +2,6 @@ package health.countersign.member.submit;
 
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.ChangeOrigin;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.Relationship;
@@ -11,6 +10,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.billing.CitationVerifier;
+import health.countersign.member.billing.ConfidentialClaimReview;
 import health.countersign.member.billing.RelationshipReview;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.RestrictedEntryAccess;
@@ -22,9 +22,7 @@ import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.resource.DisclosedEntryFields;
-import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.entry.EntryTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +43,7 @@ record OwnChangeReview(
     }
 
     private void requireInRelationship(Header header, Submission submission, SectionKeySet keys) {
-        if (!new RelationshipRules(epoch)
-                .ownsBases(
-                        header,
-                        base -> RestrictedEntryAccess.findHeader(session, base).map(ChangeOrigin::of))) {
+        if (!RestrictedEntryAccess.ownsBases(epoch, session, header)) {
             throw Problems.forbidden("The change replaces an entry of another provider or payer, or an older entry that"
                     + " only its author can correct. To add a new entry, use a different id.");
         }
@@ -68,7 +63,9 @@ record OwnChangeReview(
                                 + " responses and payments.");
             }
         }
-        if (needsOwnRules(header, review) && !onlyRestricts(header, submission)) {
+        // The rules have accepted a committed entry before, so they must not keep it from becoming confidential.
+        if (needsOwnRules(header, review)
+                && !ConfidentialClaimReview.restrictsCommitted(session, header, submission.entries())) {
             List<DisclosedEntryFields> cited = new CitationVerifier(session)
                     .check(header, submission.citations())
                     .entries();
@@ -85,19 +82,6 @@ record OwnChangeReview(
         return new RelationshipRules(epoch).isAuthorAlone(header)
                 || (relationship.provider().equals(self.id())
                         && (relationship.payer().isEmpty() || review.hasPayment()));
-    }
-
-    /** The rules have accepted a committed entry before, so they must not keep it from becoming confidential. */
-    private boolean onlyRestricts(Header header, Submission submission) {
-        return header.isConfidentialClaim()
-                && submission.entries().stream().allMatch(entry -> isCommitted(header, entry));
-    }
-
-    private boolean isCommitted(Header header, Content.Entry entry) {
-        return new EntryTable(session)
-                .current(header.card(), Optional.of(entry.type()), entry.id())
-                .filter(current -> current.body().equals(entry.body()))
-                .isPresent();
     }
 
     private StoredCardView view(Header header) {

@@ -170,11 +170,11 @@ public record ProposalSigner(
                 selection.map(Selection::relationship));
         Header header = header(dependencies, draft, parties, resolved, requires, extensions);
         requireAllowed(session, epoch, header, submission, resolved.keys());
-        return seal(sections, own, header, draft, resolved, restricted);
+        return encryptAndStore(sections, own, header, draft, resolved, restricted);
     }
 
     /** Encrypts, signs and stores a change. */
-    private OutboxRecord seal(
+    private OutboxRecord encryptAndStore(
             SectionKeyResolver sections,
             OnlinePrivateKeys own,
             Header header,
