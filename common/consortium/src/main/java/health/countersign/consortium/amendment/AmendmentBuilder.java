@@ -137,7 +137,8 @@ public final class AmendmentBuilder {
 
     /**
      * Enables all protocol features that this release supports. Only the first amendment of a consortium without
-     * features does so by default, because a member that has not upgraded cannot follow such an amendment.
+     * features does so by default, because a member that has not upgraded cannot follow such an amendment. That first
+     * amendment never enables {@link ProtocolFeature#RELATIONSHIPS}.
      */
     public void enableSupportedFeatures() {
         enablesFeatures = true;
@@ -185,12 +186,11 @@ public final class AmendmentBuilder {
 
     /** Builds the unsigned amendment (the next version of the consortium's members and policies). */
     public Amendment build() {
-        List<String> added = enablesFeatures ? ProtocolFeature.supportedNames() : List.of();
-        List<String> features = Stream.concat(before.features().stream(), added.stream())
-                .distinct()
-                .sorted()
-                .toList();
-        if (enablesFeatures && !before.allows(ProtocolFeature.RELATIONSHIPS)) {
+        Stream<String> added =
+                Stream.of(ProtocolFeature.values()).filter(this::enables).map(ProtocolFeature::wire);
+        List<String> features =
+                Stream.concat(before.features().stream(), added).sorted().toList();
+        if (enables(ProtocolFeature.RELATIONSHIPS)) {
             sections.computeIfPresent(Section.INSURANCE, (_, rules) -> FoundingTerms.forCoverages(rules));
         }
         Amendment amendment = new Amendment(
@@ -202,6 +202,12 @@ public final class AmendmentBuilder {
             throw new FoundingException("invalid amendment: " + flaw);
         });
         return amendment;
+    }
+
+    /** Relationships need a later amendment than the first, because the first cannot change a section's policy. */
+    private boolean enables(ProtocolFeature feature) {
+        boolean isTooEarly = feature == ProtocolFeature.RELATIONSHIPS && before.usesOriginalProtocol();
+        return enablesFeatures && !before.allows(feature) && !isTooEarly;
     }
 
     private ConsortiumDocument document() {

@@ -101,7 +101,10 @@ public final class FeatureEnabler {
         }
     }
 
-    /** Repeats if an amendment that the members had signed before the start takes the place of this one. */
+    /**
+     * Repeats after a consortium's first amendment, which cannot enable all features. Also repeats if an amendment that
+     * the members had signed before the start takes the place of this one.
+     */
     private void enable(Set<OrganizationId> running, Consumer<String> report) throws IOException {
         OrganizationId source = running.iterator().next();
         Epoch latest = epochAt(source);
@@ -115,7 +118,10 @@ public final class FeatureEnabler {
                                 SuggestedCommandLine.of("consortium", "amend", "--dir", files.directory())));
                 return;
             }
-            report.accept("enabling the protocol features " + String.join(", ", latest.missingFeatures()));
+            List<String> added = latest.missingFeatures().stream()
+                    .filter(signed.amendment().features()::contains)
+                    .toList();
+            report.accept("enabling the protocol features " + String.join(", ", added));
             source = latest.members().stream()
                     .filter(running::contains)
                     .findFirst()

@@ -21,7 +21,7 @@ class FeatureEnablerIT {
     private Path directory;
 
     @Test
-    void amendsOnceAndOnlyWithEnoughRecoveryKeys() throws Exception {
+    void enablesEachFeatureOnceAndOnlyWithEnoughRecoveryKeys() throws Exception {
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         ConsortiumFixtures.foundWithoutFeatures(
                 files, FoundingTerms.localExample().withLanes(2));
@@ -36,12 +36,14 @@ class FeatureEnablerIT {
             FeatureEnabler.apply(files, reports::add);
 
             assertThat(CommandResult.runIn(files, "consortium", "status").ok().text())
-                    .contains("All lanes are at version 2")
+                    .contains("All lanes are at version 3")
                     .doesNotContain("not enabled");
             assertThat(reports)
                     .satisfiesExactly(
                             warning -> assertThat(warning).contains("too few recovery keys", "consortium amend"),
-                            amended -> assertThat(amended).contains(ProtocolFeature.supportedNames()));
+                            first -> assertThat(first).contains("attachments").doesNotContain("relationships"),
+                            second -> assertThat(second).endsWith("features relationships"));
+            assertThat(String.join("\n", reports)).contains(ProtocolFeature.supportedNames());
         }
     }
 }
