@@ -91,13 +91,14 @@ class ConsortiumUpgradeIT {
         upgrade("clinic", LabProgramKind.MEDICAL);
         gateways.get("clinic").upgrade();
         assertGatewaysAndSharingRulesWork();
-        assertThat(consortiumStatus()).doesNotContain("not enabled");
 
         assertOldClientsWork();
-        assertNothingLost();
+        // "lab" has no part in the claims, so it can count only those from before the amendment.
         for (GatewayUpgradeScenario gateway : gateways.values()) {
             gateway.assertDeliveredOnce(consortium.driver("lab"));
         }
+        enableRelationships();
+        assertNothingLost();
         assertPacksAndLedgerVerify();
     }
 
@@ -192,6 +193,14 @@ class ConsortiumUpgradeIT {
 
     private void upgrade(String id, LabProgramKind program) {
         rollout.upgrade(id, program);
+        awaitMoreChanges();
+    }
+
+    private void enableRelationships() {
+        assertThat(consortiumStatus()).contains("not enabled: relationships.");
+        consortium.amend("ward", "", "clinic");
+        consortium.awaitVersion("clinic");
+        assertThat(consortiumStatus()).doesNotContain("not enabled");
         awaitMoreChanges();
     }
 

@@ -83,7 +83,7 @@ class RollingUpgradeIT {
     }
 
     @Test
-    void upgradedMemberOnlyReadsAndCountersignsUntilAllFeaturesAreEnabled() {
+    void upgradedMemberOnlyReadsAndCountersignsUntilTheFirstAmendment() {
         Card card = ward.open("clinic", "ward");
         rollout.upgrade("ward");
 
