@@ -71,6 +71,58 @@ final class ReleaseAb3dc195Assertions {
                 .isEqualTo(IndependentVerifier.check(pack, files.consortium()).lines());
     }
 
+    /** No member has written a profile, as after {@code up}. Changes balances, so call this method after the reads. */
+    void openClaimsArePaidAndCorrected() {
+        confidentialClaimIsPaid();
+        providersClaimIsCorrectedAndVoided();
+        deniedClaimIsReplacedAndPaid();
+        deniedClaimIsPaidAndVoided();
+    }
+
+    private void confidentialClaimIsPaid() {
+        ReleasedClaim claim = claim("2aecc8f6-2a0b-4be5-b170-2cce614f49c7", "a3ff74f5-4514-32c1-ba6d-c21279dbc3cc");
+        claim.commit(INSURER.value(), claim.response("115.25", "CO 45 60", "PR 3 24.75"));
+        claim.commit(BILLING_OFFICE.value(), claim.patientPayment("20.50"));
+        claim.assertAccount("CEPBEBSFL: patient 4.25");
+        claim.assertOthersLearnNothing();
+    }
+
+    private void providersClaimIsCorrectedAndVoided() {
+        ReleasedClaim claim = claim("80376d76-9f48-4105-a87e-604b68138389", "bfd9323f-7804-3262-970d-feff132eea23");
+        claim.commit(BILLING_OFFICE.value(), claim.corrected("210.10"));
+        claim.assertAccount("CTCWHYAAO: payer 210.1");
+        claim.commit(HOSPITAL.value(), claim.voided());
+        claim.assertAccount("CTCWHYAAO: settled");
+        claim.assertOthersLearnNothing();
+    }
+
+    /** The office wrote this claim, so the provider can replace it but not update it. All members have read it. */
+    private void deniedClaimIsReplacedAndPaid() {
+        ReleasedClaim claim = claim("d4a181ad-a4b3-419b-a9fa-769696a2d408", "54c01844-bb95-3f03-9c68-dc7798ae4cd6");
+        claim.assertForbidden(HOSPITAL.value(), claim.voided());
+        claim.assertForbidden(CLINIC.value(), claim.patientPayment("1"));
+        claim.commit(HOSPITAL.value(), claim.replacement("C-10517-R", "1100.40"));
+        claim.assertAccount("C-10517 C-10517-R: payer 1100.4");
+        claim.commit(INSURER.value(), claim.response("900.15", "CO 45 100", "PR 2 100.25"));
+        claim.commit(HOSPITAL.value(), claim.patientPayment("50.10"));
+        claim.assertAccount("C-10517 C-10517-R: patient 50.15");
+        claim.assertOthersLearnNothing();
+    }
+
+    private void deniedClaimIsPaidAndVoided() {
+        ReleasedClaim claim = claim("b96bdd2c-cced-48a4-b3fa-2c23330510f9", "0c08ed32-f516-337e-a253-1e616f424c99");
+        claim.commit(INSURER.value(), claim.response("1000.01", "CO 45 300", "PR 2 99.99"));
+        claim.assertAccount("C-10634: patient 99.99");
+        claim.assertOthersLearnNothing();
+        claim.commit(BILLING_OFFICE.value(), claim.voided());
+        claim.assertAccount("C-10634: payer -1000.01");
+        claim.assertOthersLearnNothing();
+    }
+
+    private ReleasedClaim claim(String card, String id) {
+        return new ReleasedClaim(clients, card, id, List.of(HOSPITAL.value(), BILLING_OFFICE.value(), INSURER.value()));
+    }
+
     /** Adds an entry to a stored card, so call this method last. */
     void newChangeCommits() {
         ConsortiumFixtures.add(clients, HOSPITAL, CARD, FhirSamples.note("later", PATIENT, "seen after the upgrade"))

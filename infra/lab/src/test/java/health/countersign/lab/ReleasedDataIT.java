@@ -28,6 +28,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -75,7 +76,7 @@ class ReleasedDataIT {
                 assertThat(value(after)).as(reader).isEqualTo(131);
             }
             assertThat(changes(clients)).isEqualTo(CHANGES + 1);
-            assertThat(run(files, "verify")).contains("lane 0: valid, 8 transactions, 6 changes", "verified");
+            assertThat(run(files, "verify")).contains("lane 0: valid, 9 transactions, 6 changes", "verified");
             rotateKeysAndCorrectAgain(local, files, clients, correction);
             run(files, "export", "--card", CARD, "--out", pack.toString());
         }
@@ -110,6 +111,8 @@ class ReleasedDataIT {
         try (LocalConsortium local = ConsortiumFixtures.startLocal(files);
                 DemoClientSession demoSession = new DemoClientSession(files)) {
             assertThat(local.addresses().services()).containsKey(HOSPITAL);
+            amend(local, files);
+            assertThat(run(files, "consortium", "status")).anyMatch(line -> line.contains("enabled: relationships."));
             amend(local, files);
             assertThat(run(files, "submit", export.toString()))
                     .contains("  committed        0", "  already there    3")
@@ -200,7 +203,10 @@ class ReleasedDataIT {
             assertThat(local.addresses().services()).hasSize(5);
             ReleaseAb3dc195Assertions stored = new ReleaseAb3dc195Assertions(files, demoSession.clients());
             stored.servicesServeAllRecords();
+            enableFeatures(files);
+            stored.servicesServeAllRecords();
             stored.storedPackIsValid();
+            stored.openClaimsArePaidAndCorrected();
             stored.newChangeCommits();
             new ReleasedMergeAssertions(files, demoSession.clients(), new OrganizationId("clinic")).fhirImportMerges();
             assertThat(run(files, "verify")).endsWith("verified");
@@ -236,7 +242,13 @@ class ReleasedDataIT {
                 DemoClientSession demoSession = new DemoClientSession(files)) {
             assertThat(local.addresses().services()).hasSize(8);
             ConsortiumClients clients = demoSession.clients();
-            eventually(new ReleasedSnapshot(files, clients)::assertServedUnchanged);
+            ReleasedSnapshot snapshot = new ReleasedSnapshot(files, clients);
+            eventually(snapshot::assertServedUnchanged);
+            ReleasedNetworkAssertions network = new ReleasedNetworkAssertions(files, clients);
+            network.writeProfiles();
+            enableFeatures(files);
+            snapshot.assertServedUnchanged();
+            network.openClaimsArePaidAndCorrectedOnlyInTheirRelationships();
             ConsortiumFixtures.open(clients, new OrganizationId("north"), "after-upgrade")
                     .await();
             new ReleasedMergeAssertions(files, clients, new OrganizationId("north")).hl7v2MessageMerges();
@@ -268,7 +280,9 @@ class ReleasedDataIT {
 
     /** Enables the protocol features that the release lacked, as {@code countersign up} does. */
     private static void enableFeatures(ConsortiumDirectoryLayout files) {
-        FeatureEnabler.apply(files, message -> {});
+        List<String> reports = new ArrayList<>();
+        FeatureEnabler.apply(files, reports::add);
+        assertThat(reports).last().asString().startsWith("enabling").contains("relationships");
     }
 
     /**
