@@ -161,8 +161,9 @@ class SampleRecordsIT {
         until(() -> client.get("/" + path).statusCode() == 200);
     }
 
+    /** Reads at the provider, because no other hospital has its claims. */
     private Map<String, String> everything(String patient) {
-        RawFhirClient hospital = new RawFhirClient(organizations, "hospital-b");
+        RawFhirClient hospital = new RawFhirClient(organizations, "hospital-a");
         Map<String, String> all = new TreeMap<>();
         String next = "/" + patient + "/$everything?_count=50";
         while (!next.isEmpty()) {
