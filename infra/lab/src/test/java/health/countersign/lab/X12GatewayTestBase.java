@@ -39,11 +39,15 @@ import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts a consortium and a billing office's gateway, and provides the steps of a claim cycle. */
 abstract class X12GatewayTestBase {
+    /** The tag of a test class whose consortium has competing insurers and billing offices. */
+    static final String NETWORK = "network";
+
     static final Duration TIMEOUT = Duration.ofMinutes(3);
     static final Path EXAMPLES = Path.of("../../services/gateway/src/test/resources/health/countersign/gateway/x12");
     static final String BILLING = "billing-office";
@@ -75,8 +79,8 @@ abstract class X12GatewayTestBase {
     static URI gateway;
 
     @BeforeAll
-    static void start() throws IOException {
-        cli = CliFixture.start(directory);
+    static void start(TestInfo test) throws IOException {
+        cli = test.getTags().contains(NETWORK) ? CliFixture.startNetwork(directory) : CliFixture.start(directory);
         files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         vertx = Vertx.vertx();
         gateway = startGateway(
