@@ -1,6 +1,7 @@
 package health.countersign.lab;
 
 import static health.countersign.lab.simulation.Polling.until;
+import static health.countersign.lab.simulation.ServiceConnection.gatewayOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.client.Response;
@@ -10,22 +11,37 @@ import health.countersign.lab.simulation.ServiceConnection;
 import health.countersign.processes.LongRunning;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.net.URI;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares accounts, receivables, authorizations, checks and 835 files with the independent books of a
- * {@link BillingSimulation}. The system properties {@code seed} and {@code steps} select another run.
+ * Compares the accounts, receivables, authorizations, checks and 835 files of competing members with the independent
+ * books of a {@link BillingSimulation}. The system properties {@code seed} and {@code steps} select another run.
  */
+@Tag(X12GatewayTestBase.NETWORK)
 class BillingSimulationIT extends X12PayerTestBase implements ServiceConnection {
 
     private static final long DEFAULT_SEED = 1;
-    private static final int DEFAULT_STEPS = 45;
+    private static final int DEFAULT_STEPS = 48;
     private static final int CAMPAIGN_STEPS = 100;
+    private static final Map<String, RestClient> GATEWAYS = new ConcurrentHashMap<>();
+
+    @BeforeAll
+    static void startCompetitorsGateways() {
+        GATEWAYS.put(gatewayOf(BILLING), client(GATEWAY));
+        GATEWAYS.put(gatewayOf(INSURER), payer);
+        Map.of("rival-office", "provider", "rival-insurer", "payer").forEach((member, role) -> {
+            URI address = startGateway(member, Map.of("role", role, "zone", "America/Chicago"));
+            GATEWAYS.put(gatewayOf(member), client(address, member, member));
+        });
+    }
 
     @Test
     void everyBalanceAndCheckAgreesAfterEveryStep() {
@@ -37,6 +53,14 @@ class BillingSimulationIT extends X12PayerTestBase implements ServiceConnection 
 
         if (seed == DEFAULT_SEED && steps >= DEFAULT_STEPS) {
             assertThat(simulation.unplayedKinds()).isEmpty();
+            assertThat(simulation.relationships())
+                    .containsExactly(
+                            "hospital-a/insurer",
+                            "hospital-a/rival-insurer",
+                            "hospital-a/self-pay",
+                            "hospital-b/insurer",
+                            "hospital-b/rival-insurer",
+                            "hospital-b/self-pay");
             assertThat(simulation.findings()).containsExactly("authorization-exceeded", "authorization-ignored");
         }
     }
@@ -73,18 +97,17 @@ class BillingSimulationIT extends X12PayerTestBase implements ServiceConnection 
     }
 
     @Override
-    public void store(String author, String type, String id, String fields) {
-        write(author, type, id, fields);
+    public String put(String author, String type, String id, String fields) {
+        return putUntilDecided(author, type, id, fields);
     }
 
     @Override
-    public Optional<String> tryStore(String author, String type, String id, String fields) {
-        return Optional.of(putUntilDecided(author, type, id, fields))
-                .filter(response -> !response.matches("(?s).*\"status\":\"20[01].*"));
+    public boolean hasCommitted(String member, String change) {
+        return "committed".equals(get(member, "/v1/proposals/" + change).json().getString("state"));
     }
 
     private static RestClient clientOf(String service) {
-        return service.equals(PAYER_GATEWAY) ? payer : client(service);
+        return GATEWAYS.containsKey(service) ? GATEWAYS.get(service) : client(service);
     }
 
     private static String succeed(Supplier<Future<Response>> request) {

@@ -1,7 +1,5 @@
 package health.countersign.lab.simulation;
 
-import static health.countersign.lab.simulation.ConsortiumDriver.OFFICE;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collection;
 import java.util.HashSet;
@@ -15,25 +13,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the books with the accounts and the receivables that the billing office's service reports.
+ * Compares the books with the accounts and the receivables that a member's service reports. The service must
+ * report the relationships that the member is part of, and no others.
  *
  * @param permanent the postings of the earlier steps that must neither change nor disappear
  */
-record AccountReconciler(Books books, ConsortiumDriver driver, Set<String> permanent) {
+record AccountReconciler(Books books, ConsortiumDriver driver, String member, Set<String> permanent) {
 
-    AccountReconciler(Books books, ConsortiumDriver driver) {
-        this(books, driver, new HashSet<>());
+    AccountReconciler(Books books, ConsortiumDriver driver, String member) {
+        this(books, driver, member, new HashSet<>());
     }
 
     List<String> differences() {
-        Comparison comparison = new Comparison();
+        Comparison comparison = new Comparison(member);
         Set<String> postings = new HashSet<>();
         Map<String, Claim> claims = books.visits.stream()
                 .flatMap(visit -> visit.claims.stream())
                 .collect(Collectors.toMap(claim -> "Claim/" + claim.id, claim -> claim));
         for (Person person : books.people) {
             for (Person.Card card : person.cards) {
-                JsonNode accounts = driver.read(OFFICE, "/v1/cards/" + card.id() + "/accounts")
+                JsonNode accounts = driver.read(member, "/v1/cards/" + card.id() + "/accounts")
                         .path("accounts");
                 expectAccounts(comparison, person, card);
                 accounts.forEach(account -> addAccount(comparison, card, account, claims));
@@ -61,13 +60,19 @@ record AccountReconciler(Books books, ConsortiumDriver driver, Set<String> perma
                 .filter(posting -> posting.matches("(charge |payment |adjustment ClaimResponse/).*"));
     }
 
+    private List<Account> accounts() {
+        return books.visits.stream()
+                .flatMap(visit -> visit.accountAt(member).stream())
+                .toList();
+    }
+
     private void expectAccounts(Comparison comparison, Person person, Person.Card card) {
-        for (Visit visit : books.visits) {
-            if (visit.person.equals(person)
-                    && (person.isLinked || visit.claims.get(0).encounter.card().equals(card))) {
+        for (Account account : accounts()) {
+            if (account.visit().person.equals(person)
+                    && (person.isLinked || account.claims().getFirst().encounter.card().equals(card))) {
                 comparison.expect(
-                        accountKey(names(visit.claims.stream()), card),
-                        visit.debts().toString());
+                        accountKey(names(account.claims().stream()), card),
+                        account.debts() + ", receipts " + account.receipts());
             }
         }
     }
@@ -79,11 +84,28 @@ record AccountReconciler(Books books, ConsortiumDriver driver, Set<String> perma
             debts.merge(debtor.path("id").asText(debtor.path("kind").asText()), cents(debtor, "balance"), Long::sum);
         }
         debts.values().removeIf(debt -> debt == 0);
-        comparison.found(accountKey(names(account.path("claims").valueStream(), claims), card), debts.toString());
+        comparison.found(
+                accountKey(names(account.path("claims").valueStream(), claims), card),
+                debts + ", receipts " + receipts(account));
         account.path("claims").forEach(row -> compareFindings(comparison, row, claims));
         if (cents(account, "balance") != total(debts.values())) {
             comparison.found("accounts that do not add up", account.toString());
         }
+    }
+
+    /** Returns the patient's payments and refunds that no posting reverses, by receipt number. */
+    private static Map<String, Long> receipts(JsonNode account) {
+        List<String> reversed = account.path("postings").findValuesAsText("reverses");
+        return account.path("postings")
+                .valueStream()
+                .filter(posting -> posting.path("kind").asText().equals("payment")
+                        && posting.at("/debtor/kind").asText().equals(Account.PATIENT)
+                        && !reversed.contains(posting.path("id").asText()))
+                .collect(Collectors.toMap(
+                        posting -> posting.path("check").asText(),
+                        posting -> -cents(posting, "amount"),
+                        Long::sum,
+                        TreeMap::new));
     }
 
     private static void compareFindings(Comparison comparison, JsonNode row, Map<String, Claim> claims) {
@@ -99,20 +121,18 @@ record AccountReconciler(Books books, ConsortiumDriver driver, Set<String> perma
 
     /** The rows of an account must add up to its balance, and each row must be the sum of its two parts. */
     private void compareReceivables(Comparison comparison, Map<String, Claim> claims) {
-        for (Visit visit : books.visits) {
-            long payers = total(visit.debts().values()) - visit.patientDebt();
-            Map<String, Long> debts = new TreeMap<>(Map.of("payers", payers, Visit.PATIENT, visit.patientDebt()));
-            comparison.expect("receivables of " + names(visit.claims.stream()), debts + ", paid " + visit.paid());
+        for (Account account : accounts()) {
+            long payers = total(account.debts().values()) - account.patientDebt();
+            Map<String, Long> debts = new TreeMap<>(Map.of("payers", payers, Account.PATIENT, account.patientDebt()));
+            comparison.expect("receivables of " + names(account.claims().stream()), debts + ", paid " + account.paid());
         }
-        Map<String, List<JsonNode>> byAccount = books.people.stream()
-                .flatMap(person -> person.cards.stream().limit(person.isLinked ? 1 : 2))
-                .flatMap(card -> driver.read(OFFICE, "/v1/receivables?list=all&limit=999&patient=" + card.patient())
-                        .path("receivables")
-                        .valueStream())
+        List<JsonNode> receivables = driver.readAll(member, "/v1/receivables?list=all&limit=999", "receivables");
+        Map<String, List<JsonNode>> byAccount = receivables.stream()
+                .filter(row -> books.hasCard(row.path("card").asText()))
                 .collect(Collectors.groupingBy(row -> row.path("account").asText()));
         for (List<JsonNode> rows : byAccount.values()) {
             Map<String, Long> debts = new TreeMap<>(
-                    Map.of("payers", sum(rows, "payerBalance"), Visit.PATIENT, sum(rows, "patientBalance")));
+                    Map.of("payers", sum(rows, "payerBalance"), Account.PATIENT, sum(rows, "patientBalance")));
             comparison.found("receivables of " + names(rows.stream(), claims), debts + ", paid " + sum(rows, "paid"));
             rows.forEach(row -> compareFindings(comparison, row, claims));
             rows.stream()

@@ -57,7 +57,7 @@ record Adjudicator(Books books, RandomChoices choices) {
         String rest = claim.isSecondary() && choices.oneIn(4) ? "CO*50" : "PR*1";
         Map<Claim.Service, Long> shares =
                 primary.stream().collect(Collectors.toMap(Decision.Line::service, Decision.Line::patientShare));
-        return decide(claim, claim.visit.person.primaryPayer.other(), claim.services, service -> {
+        return decide(claim, claim.visit.person.secondaryPayer, claim.services, service -> {
             long share = shares.get(service);
             return List.of(
                     new Adjustment("OA*23", service.charge() - share),

@@ -2,11 +2,10 @@ package health.countersign.lab.simulation;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /** Plays the story of a prior authorization between a hospital and the payer. */
-record AuthorizationDriver(ConsortiumDriver driver, Authorization authorization) {
+record AuthorizationDriver(ConsortiumDriver driver, Relationship relationship, Authorization authorization) {
 
     static final int EXTENSION_DAYS = 5;
 
@@ -32,28 +31,27 @@ record AuthorizationDriver(ConsortiumDriver driver, Authorization authorization)
 
     /** Submits a request, and returns the reference to its stored Claim. */
     private String submit(String identifier, String more) {
-        Person.Card card = authorization.card();
-        String patient = driver.connection().read(card.hospital(), "/fhir/Patient/" + card.patient());
-        driver.connection()
-                .submit(card.hospital(), messages().request(identifier, authorization.isUrgent(), patient, more));
+        String hospital = relationship.provider().hospital;
+        String patient = driver.connection().read(hospital, "/fhir/Patient/" + authorization.card().patient());
+        driver.connection().submit(hospital, messages().request(identifier, authorization.isUrgent(), patient, more));
         return "Claim/"
                 + Polling.until(
-                        () -> driver.read(ConsortiumDriver.INSURER, "/fhir/Claim?identifier=" + identifier)
+                        () -> driver.read(relationship.payer().insurer, "/fhir/Claim?identifier=" + identifier)
                                 .at("/entry/0/resource/id")
                                 .asText(),
                         id -> !id.isEmpty());
     }
 
     private void decide(String request, UnaryOperator<String> action, String more) {
-        driver.connection()
-                .store(
-                        ConsortiumDriver.INSURER,
-                        "ClaimResponse",
-                        UUID.randomUUID().toString(),
-                        messages().decision(request, Instant.now(), action) + more);
+        String fields = messages().decision(request, Instant.now(), action) + more;
+        driver.store(relationship.payer().insurer, new Resource("ClaimResponse", fields));
     }
 
     private PasMessages messages() {
-        return new PasMessages(authorization.card().patient(), authorization.codes());
+        return new PasMessages(
+                authorization.card().patient(),
+                authorization.codes(),
+                relationship.provider().npi,
+                relationship.payer().insurer);
     }
 }

@@ -7,14 +7,15 @@ import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the books with the office's lists of authorizations, and with the payer's yearly report. */
+/** Compares the books with each office's lists of authorizations, and with each insurer's yearly report. */
 final class AuthorizationReconciler {
+
+    private static final List<String> LISTS = List.of("all", "open", "overdue", "denied", "ignored", "exceeded");
 
     private final Books books;
     private final ConsortiumDriver driver;
@@ -33,7 +34,7 @@ final class AuthorizationReconciler {
 
     /** Compares the lists if the books expect a change. {@link AccountReconciler} checks the findings in every step. */
     List<String> differences() {
-        Comparison comparison = new Comparison();
+        Comparison comparison = new Comparison("authorizations");
         Map<String, Long> figures = new TreeMap<>(earlierFigures);
         String expected = books.visits.stream()
                 .filter(visit -> visit.authorization.isPresent())
@@ -42,7 +43,9 @@ final class AuthorizationReconciler {
         if (expected.equals(reconciled)) {
             return List.of();
         }
-        Stream.of("all", "open", "overdue", "denied", "ignored", "exceeded").forEach(list -> addList(comparison, list));
+        for (Provider provider : Provider.values()) {
+            LISTS.forEach(list -> addList(comparison, provider.office, list));
+        }
         comparison.expect("yearly report", figures.toString());
         comparison.found("yearly report", reportedFigures().toString());
         if (comparison.differences().isEmpty()) {
@@ -64,31 +67,30 @@ final class AuthorizationReconciler {
                 .map(list -> list.replace("authorization-", ""))
                 .distinct()
                 .toList();
-        lists.forEach(list -> comparison.expect("authorizations on the list " + list, row));
+        lists.forEach(list -> comparison.expect(listKey(visit.relationship.provider().office, list), row));
+        String category = visit.relationship.payer().insurer + (authorization.isUrgent() ? " urgent " : " standard ");
         Stream.concat(
                         Stream.of("requested", outcome),
                         Stream.of("extended", "approvedAfterExtension").filter(figure -> authorization.isExtended()))
-                .forEach(figure ->
-                        figures.merge((authorization.isUrgent() ? "urgent " : "standard ") + figure, 1L, Long::sum));
+                .forEach(figure -> figures.merge(category + figure, 1L, Long::sum));
         return row + lists;
     }
 
-    private void addList(Comparison comparison, String list) {
-        Set<String> cards = books.people.stream()
-                .flatMap(person -> person.cards.stream())
-                .map(Person.Card::id)
-                .collect(Collectors.toSet());
+    private static String listKey(String office, String list) {
+        return "authorizations on the list %s of %s".formatted(list, office);
+    }
+
+    private void addList(Comparison comparison, String office, String list) {
         Instant previous = Instant.MIN;
-        for (JsonNode row : driver.read(ConsortiumDriver.OFFICE, "/v1/authorizations?limit=999&list=" + list)
-                .path("authorizations")) {
+        for (JsonNode row : driver.readAll(office, "/v1/authorizations?limit=999&list=" + list, "authorizations")) {
             Instant due = Instant.parse(row.path("due").asText());
             if (due.isBefore(previous)) {
                 comparison.found("authorizations out of order", row.toString());
             }
             previous = due;
-            if (cards.contains(row.path("card").asText())) {
+            if (books.hasCard(row.path("card").asText())) {
                 comparison.found(
-                        "authorizations on the list " + list,
+                        listKey(office, list),
                         describe(
                                 row.path("identifier").asText(),
                                 row.path("outcome").asText(),
@@ -106,19 +108,25 @@ final class AuthorizationReconciler {
     private Map<String, Long> reportedFigures() {
         Map<String, Long> figures = new TreeMap<>();
         for (Year year : new TreeSet<>(List.of(firstYear, Year.now(ZoneOffset.UTC)))) {
-            JsonNode payer = driver.read(ConsortiumDriver.INSURER, "/v1/authorizations/report?year=" + year)
-                    .at("/payers/0");
-            for (String urgency : List.of("standard", "urgent")) {
-                payer.path(urgency)
-                        .propertyStream()
-                        .filter(figure -> !figure.getKey().endsWith("Seconds")
-                                && figure.getValue().asLong() != 0)
-                        .forEach(figure -> figures.merge(
-                                urgency + " " + figure.getKey(),
-                                figure.getValue().asLong(),
-                                Long::sum));
+            for (String insurer : Relationship.INSURERS) {
+                driver.read(insurer, "/v1/authorizations/report?year=" + year)
+                        .path("payers")
+                        .forEach(payer -> addFigures(figures, insurer, payer));
             }
         }
         return figures;
+    }
+
+    private static void addFigures(Map<String, Long> figures, String insurer, JsonNode payer) {
+        for (String urgency : List.of("standard", "urgent")) {
+            payer.path(urgency)
+                    .propertyStream()
+                    .filter(figure -> !figure.getKey().endsWith("Seconds")
+                            && figure.getValue().asLong() != 0)
+                    .forEach(figure -> figures.merge(
+                            String.join(" ", insurer, urgency, figure.getKey()),
+                            figure.getValue().asLong(),
+                            Long::sum));
+        }
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Plays random steps of two payers, a provider and its patients, and reconciles the books after each of them. */
+/** Plays random steps of competing payers and providers, and reconciles all members with the books after each step. */
 public final class BillingSimulation {
 
     private static final AtomicInteger RUNS = new AtomicInteger();
@@ -28,7 +28,7 @@ public final class BillingSimulation {
     private final ProviderSteps provider;
     private final List<StepKind<?>> kinds;
     private final Map<String, Integer> played = new HashMap<>();
-    private final List<Supplier<List<String>>> reconcilers;
+    private final List<Supplier<List<String>>> reconcilers = new ArrayList<>();
 
     /** Prepares a run. Several runs can use one consortium, but only one after the other. */
     public BillingSimulation(ServiceConnection connection, long seed) {
@@ -37,15 +37,21 @@ public final class BillingSimulation {
         this.books = new Books(RUNS.incrementAndGet());
         ConsortiumDriver driver = new ConsortiumDriver(connection, log);
         this.provider = new ProviderSteps(books, choices, driver);
-        this.kinds = Stream.concat(provider.kinds().stream(), new PayerSteps(books, choices, driver).kinds().stream())
+        this.kinds = Stream.of(
+                        provider.kinds(),
+                        new PayerSteps(books, choices, driver).kinds(),
+                        new ConcurrentSteps(books, choices, driver).kinds(),
+                        new CompetitorSteps(books, driver).kinds())
+                .flatMap(List::stream)
                 .toList();
         CheckReconciler checks =
                 new CheckReconciler(books, driver, Instant.now().truncatedTo(ChronoUnit.MILLIS));
-        this.reconcilers = List.of(
-                checks::storedDifferences,
-                new AccountReconciler(books, driver)::differences,
-                new AuthorizationReconciler(books, driver)::differences,
-                checks::remittanceDifferences);
+        for (String member : Relationship.MEMBERS) {
+            reconcilers.add(() -> checks.storedDifferences(member));
+            reconcilers.add(new AccountReconciler(books, driver, member)::differences);
+        }
+        Stream.of(Provider.values()).forEach(each -> reconcilers.add(() -> checks.remittanceDifferences(each.office)));
+        reconcilers.add(new AuthorizationReconciler(books, driver)::differences);
     }
 
     /** Plays the steps. At the first difference, throws an {@link AssertionError} that lists all steps so far. */
@@ -57,8 +63,8 @@ public final class BillingSimulation {
             played.merge(kind.name(), 1, Integer::sum);
             try {
                 kind.play(choices, description -> log.add(prefix + description));
-                // The office receives each change a moment after its author.
-                reconcilers.forEach(differences -> Polling.until(differences::get, List::isEmpty));
+                // The other members receive each change a moment after its author.
+                Concurrency.mapAtOnce(reconcilers, differences -> Polling.until(differences::get, List::isEmpty));
                 books.claims().forEach(claim -> findings.addAll(claim.findings()));
             } catch (AssertionError | RuntimeException failure) {
                 throw new AssertionError(
@@ -74,6 +80,16 @@ public final class BillingSimulation {
         return kinds.stream()
                 .map(StepKind::name)
                 .filter(name -> !played.containsKey(name))
+                .toList();
+    }
+
+    /** Returns each hospital and insurer that a claim has had, such as {@code hospital-a/insurer}, in order. */
+    public List<String> relationships() {
+        return books.visits.stream()
+                .flatMap(visit -> visit.claims.stream())
+                .map(claim -> claim.provider().hospital + "/" + (claim.isSelfPay() ? "self-pay" : claim.payer.insurer))
+                .distinct()
+                .sorted()
                 .toList();
     }
 

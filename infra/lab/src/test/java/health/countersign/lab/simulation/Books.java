@@ -46,11 +46,24 @@ final class Books {
         return "%d%05d".formatted(run, ++serial);
     }
 
+    String nextReceipt() {
+        return "R" + nextNumber();
+    }
+
+    /** Returns whether a card belongs to this run. */
+    boolean hasCard(String id) {
+        return people.stream().flatMap(person -> person.cards.stream()).anyMatch(card -> card.id().equals(id));
+    }
+
     /** Returns the claims that a step may change, including voided and replaced claims. */
     Stream<Claim> claims() {
         return visits.stream()
                 .filter(visit -> !awaitingReversal.contains(visit))
                 .flatMap(visit -> visit.claims.stream());
+    }
+
+    List<Claim> openClaims() {
+        return openClaims(_ -> true);
     }
 
     List<Claim> openClaims(Predicate<Claim> condition) {

@@ -3,8 +3,13 @@ package health.countersign.lab.simulation;
 import java.time.LocalDate;
 import java.util.List;
 
-/** A payer's check, as its 835 explains it. */
-record Check(Payer payer, String number, LocalDate date, List<Line> lines, List<ProviderAdjustment> adjustments) {
+/** A payer's check to one provider, as its 835 explains it. */
+record Check(
+        Relationship relationship,
+        String number,
+        LocalDate date,
+        List<Line> lines,
+        List<ProviderAdjustment> adjustments) {
 
     /** A decision on a claim, or its reversal. */
     record Line(Decision decision, boolean isReversal) {
@@ -40,6 +45,14 @@ record Check(Payer payer, String number, LocalDate date, List<Line> lines, List<
      * @param withheld the amount that the payer keeps; negative if it adds money
      */
     record ProviderAdjustment(String reason, String reference, long withheld) {}
+
+    Payer payer() {
+        return relationship.payer();
+    }
+
+    Provider payee() {
+        return relationship.provider();
+    }
 
     long total() {
         return Cents.sum(lines, Line::amount) - Cents.sum(adjustments, ProviderAdjustment::withheld);

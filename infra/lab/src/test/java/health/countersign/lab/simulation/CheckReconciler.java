@@ -2,12 +2,9 @@ package health.countersign.lab.simulation;
 
 import static health.countersign.lab.X12Text.element;
 import static health.countersign.lab.X12Text.loops;
-import static health.countersign.lab.simulation.ConsortiumDriver.OFFICE;
 import static java.time.format.DateTimeFormatter.BASIC_ISO_DATE;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashSet;
@@ -18,7 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Compares the payers' checks with those that the billing office's service stores, and with its gateway's 835 files.
+ * Compares the payers' checks with those that the members' services store, and with the 835 files of the offices'
+ * gateways. A member must have the checks that it has issued or received, and no others.
  *
  * @param start the time at which the run began
  */
@@ -26,22 +24,22 @@ record CheckReconciler(Books books, ConsortiumDriver driver, Instant start) {
 
     private static final String CANCELED = "835 reversals of canceled responses";
 
-    List<String> storedDifferences() {
-        Comparison comparison = new Comparison();
-        for (Check check : books.checks) {
+    List<String> storedDifferences(String member) {
+        Comparison comparison = new Comparison(member);
+        for (Check check : checksOf(member)) {
             String key = "stored check " + check;
             comparison.expect(key, "total %d from %s".formatted(check.total(), check.payer().id));
             check.lines().forEach(line -> comparison.expect(key, "claim %d %s".formatted(line.amount(), status(line))));
             check.adjustments().forEach(each -> comparison.expect(key, each.reason() + " " + -each.withheld()));
         }
-        String after = "";
-        do {
-            JsonNode page =
-                    driver.read(OFFICE, "/v1/checks?since=" + start + (after.isEmpty() ? "" : "&after=" + after));
-            page.path("checks").forEach(check -> addStored(comparison, check));
-            after = URLEncoder.encode(page.path("next").asText(""), StandardCharsets.UTF_8);
-        } while (!after.isEmpty());
+        driver.readAll(member, "/v1/checks?since=" + start, "checks").forEach(check -> addStored(comparison, check));
         return comparison.differences();
+    }
+
+    private List<Check> checksOf(String member) {
+        return books.checks.stream()
+                .filter(check -> check.relationship().includes(member))
+                .toList();
     }
 
     private String status(Check.Line line) {
@@ -70,10 +68,10 @@ record CheckReconciler(Books books, ConsortiumDriver driver, Instant start) {
         }
     }
 
-    List<String> remittanceDifferences() {
-        Comparison comparison = new Comparison();
+    List<String> remittanceDifferences(String office) {
+        Comparison comparison = new Comparison(office);
         Set<String> keys = new HashSet<>();
-        for (Check check : books.checks) {
+        for (Check check : checksOf(office)) {
             String key = "835 of check " + check;
             keys.add(key);
             comparison.expect(key, "total %d from %s".formatted(check.total(), check.payer()));
@@ -82,8 +80,10 @@ record CheckReconciler(Books books, ConsortiumDriver driver, Instant start) {
                     .forEach(each ->
                             comparison.expect(key, each.reason() + ":" + each.reference() + " " + each.withheld()));
         }
-        books.canceled.forEach(decision -> comparison.expect(CANCELED, describe(Check.Line.reversalOf(decision))));
-        String files = driver.connection().read(ServiceConnection.OFFICE_GATEWAY, "/v1/remittances?since=" + start);
+        books.canceled.stream()
+                .filter(decision -> decision.relationship().includes(office))
+                .forEach(decision -> comparison.expect(CANCELED, describe(Check.Line.reversalOf(decision))));
+        String files = driver.connection().read(ServiceConnection.gatewayOf(office), "/v1/remittances?since=" + start);
         for (String advice : loops(files, "BPR")) {
             String key = "835 of check %s of %s"
                     .formatted(element(advice, "TRN", 2), LocalDate.parse(element(advice, "BPR", 16), BASIC_ISO_DATE));

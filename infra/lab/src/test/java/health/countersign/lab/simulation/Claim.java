@@ -3,8 +3,10 @@ package health.countersign.lab.simulation;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** A claim as the office has sent it, with the decisions on it that are in effect. */
 final class Claim {
@@ -26,22 +28,46 @@ final class Claim {
     /** The decisions of the claim's payer, and those that the other payer has made after a crossover. */
     final Set<Decision> decisions = new LinkedHashSet<>();
 
+    /** The patient's payments and refunds that are in effect, by receipt number. A refund is negative. */
+    final Map<String, Long> receipts = new TreeMap<>();
+
     /** The id of the FHIR Claim. */
     String id = "";
 
     /** The line control numbers (REF*6R) that the payer has received, in the order of the services. */
     List<String> lineNumbers = List.of();
 
+    /** Whether this claim has the number and the amounts of the claim that it replaces. */
+    boolean repeatsPredecessor;
+
     boolean isReplacement;
     boolean isClosed;
     long writtenOff;
+    long writtenOffForPatient;
 
     Claim(Visit visit, Encounter encounter, List<Service> services, List<Decision.Line> priorDecisions) {
         this.visit = visit;
         this.encounter = encounter;
         this.services = List.copyOf(services);
         this.priorDecisions = List.copyOf(priorDecisions);
-        this.payer = priorDecisions.isEmpty() ? visit.person.primaryPayer : visit.person.primaryPayer.other();
+        this.payer = priorDecisions.isEmpty() ? visit.relationship.payer() : visit.person.secondaryPayer;
+    }
+
+    Provider provider() {
+        return visit.relationship.provider();
+    }
+
+    Relationship relationship() {
+        return new Relationship(provider(), payer);
+    }
+
+    boolean isSelfPay() {
+        return payer == Payer.NONE;
+    }
+
+    /** Returns whether this is a claim to an insurer, and the only open claim of its visit. */
+    boolean isReplaceable() {
+        return !isSelfPay() && visit.account().openClaims().size() == 1;
     }
 
     boolean isSecondary() {
@@ -82,9 +108,14 @@ final class Claim {
     /** Returns whether this primary claim has left the patient a share that no secondary payer has received. */
     boolean canGoToSecondaryPayer() {
         return visit.claims.stream().noneMatch(Claim::isSecondary)
-                && decisionsOf(payer.other()).isEmpty()
+                && decisionsOf(visit.person.secondaryPayer).isEmpty()
                 && undecidedServices().isEmpty()
                 && Cents.sum(decisions, Decision::patientShare) > 0;
+    }
+
+    /** Returns whether the secondary payer can decide this claim. An insurer cannot read its competitor's claims. */
+    boolean canCrossOver() {
+        return canGoToSecondaryPayer() && payer.insurer.equals(visit.person.secondaryPayer.insurer);
     }
 
     @Override

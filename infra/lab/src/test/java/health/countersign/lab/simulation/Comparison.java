@@ -9,8 +9,14 @@ import java.util.stream.Stream;
 /** Pairs the facts in the books with those that the product reports, by a key such as the number of a check. */
 final class Comparison {
 
+    private final String subject;
     private final Map<String, List<String>> expected = new TreeMap<>();
     private final Map<String, List<String>> actual = new TreeMap<>();
+
+    /** Creates an empty comparison. Each difference names the subject, such as the member that reports the facts. */
+    Comparison(String subject) {
+        this.subject = subject;
+    }
 
     void expect(String key, String value) {
         expected.computeIfAbsent(key, _ -> new ArrayList<>()).add(value);
@@ -25,8 +31,8 @@ final class Comparison {
         return Stream.concat(expected.keySet().stream(), actual.keySet().stream())
                 .distinct()
                 .filter(key -> !sorted(expected, key).equals(sorted(actual, key)))
-                .map(key -> "%s%n    books:   %s%n    product: %s"
-                        .formatted(key, sorted(expected, key), sorted(actual, key)))
+                .map(key -> "%s: %s%n    books:   %s%n    product: %s"
+                        .formatted(subject, key, sorted(expected, key), sorted(actual, key)))
                 .toList();
     }
 

@@ -51,6 +51,10 @@ record Decision(Claim claim, Payer payer, String number, String controlNumber, L
         return new Decision(claim, payer, returned, controlNumber, lines, isItemized);
     }
 
+    Relationship relationship() {
+        return new Relationship(claim.provider(), payer);
+    }
+
     boolean isSecondary() {
         return payer != claim.visit.person.primaryPayer;
     }

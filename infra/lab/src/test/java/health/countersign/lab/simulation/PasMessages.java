@@ -11,8 +11,10 @@ import java.util.stream.Collectors;
  *
  * @param patient the FHIR id of the Patient
  * @param codes the CPT codes of the requested services
+ * @param npi the NPI of the requesting provider
+ * @param insurer the member id of the payer
  */
-public record PasMessages(String patient, List<String> codes) {
+public record PasMessages(String patient, List<String> codes, String npi, String insurer) {
 
     /** The fields that make a request the cancellation of the Claim with the reference {@code %s}. */
     static final String CANCELLATION = """
@@ -25,7 +27,7 @@ public record PasMessages(String patient, List<String> codes) {
             "status": "active", "use": "preauthorization", "patient": {"reference": "Patient/%s"}, "created": "%s",
             "type": {"coding": [{"system": "http://terminology.hl7.org/CodeSystem/claim-type",
                                  "code": "professional"}]},
-            "insurer": {"identifier": {"system": "https://countersign.health/organizations", "value": "insurer"}}
+            "insurer": {"identifier": {"system": "https://countersign.health/organizations", "value": "%s"}}
             """;
 
     private static final String REQUEST = """
@@ -52,6 +54,11 @@ public record PasMessages(String patient, List<String> codes) {
                 {"coding": [{"system": "https://codesystem.x12.org/005010/306", "code": "%s"}]}}]}]}]}
             """;
 
+    /** Creates the messages between the sample practice and the sample insurer. */
+    public PasMessages(String patient, List<String> codes) {
+        this(patient, codes, Provider.LAKESIDE.npi, Payer.PRAIRIE.insurer);
+    }
+
     /**
      * Returns a request Bundle for one unit of each service.
      *
@@ -60,9 +67,9 @@ public record PasMessages(String patient, List<String> codes) {
     public String request(String identifier, boolean isUrgent, String patientJson, String more) {
         return withUrls(REQUEST.formatted(
                 identifier,
-                COMMON.formatted(patient, Instant.now()),
+                COMMON.formatted(patient, Instant.now(), insurer),
                 more,
-                X12Files.NPI,
+                npi,
                 isUrgent ? "stat" : "normal",
                 items(REQUESTED_ITEM, code -> code),
                 patient,
@@ -77,7 +84,7 @@ public record PasMessages(String patient, List<String> codes) {
     public String decision(String request, Instant created, UnaryOperator<String> action) {
         return withUrls("""
                 %s, "request": {"reference": "%s"}, "outcome": "complete", "item": [%s]
-                """.formatted(COMMON.formatted(patient, created), request, items(DECIDED_ITEM, action)));
+                """.formatted(COMMON.formatted(patient, created, insurer), request, items(DECIDED_ITEM, action)));
     }
 
     /** Returns the fields to append to a decision that issues a number, which is valid in the given period. */

@@ -4,7 +4,7 @@ import health.countersign.lab.simulation.Check.Line;
 import health.countersign.lab.simulation.Check.ProviderAdjustment;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The steps of the two payers. */
+/** The steps of the health plans. */
 final class PayerSteps {
 
     /** A reversal that is still in the mail, and the correction that has overtaken it. */
@@ -28,7 +28,7 @@ final class PayerSteps {
     private final RandomChoices choices;
     private final ConsortiumDriver driver;
     private final Adjudicator adjudicator;
-    private final Map<Payer, Long> forwardBalances = new EnumMap<>(Payer.class);
+    private final Map<Relationship, Long> forwardBalances = new HashMap<>();
     private final List<DelayedReversal> delayed = new ArrayList<>();
 
     PayerSteps(Books books, RandomChoices choices, ConsortiumDriver driver) {
@@ -46,9 +46,9 @@ final class PayerSteps {
 
     private List<StepKind<?>> decisionKinds() {
         return List.of(
-                new StepKind<>("payment", 3, this::undecided, claim -> pay(accept(claim))),
+                new StepKind<>("payment", this::undecided, claim -> pay(accept(claim))),
                 new StepKind<>(
-                        "denial", this::undecided, claim -> pay(adjudicator.deny(claim, claim.undecidedServices()))),
+                        "denial", 2, this::undecided, claim -> pay(adjudicator.deny(claim, claim.undecidedServices()))),
                 new StepKind<>(
                         "capitation",
                         this::undecided,
@@ -60,7 +60,7 @@ final class PayerSteps {
                         claim -> pay(adjudicator.coordinate(claim, claim.priorDecisions))),
                 new StepKind<>(
                         "crossover payment",
-                        () -> books.openClaims(Claim::canGoToSecondaryPayer),
+                        () -> books.openClaims(Claim::canCrossOver),
                         claim -> pay(adjudicator.coordinate(claim, claim.decidedLines()))),
                 new StepKind<>("mangled claim number", this::undecided, this::payWithMangledNumber),
                 new StepKind<>("assigned line", this::undecided, this::payUnderWrongNumber));
@@ -83,21 +83,21 @@ final class PayerSteps {
 
     private List<StepKind<?>> checkKinds() {
         // A check that names no known claim finds its payee through the payer's earlier checks.
-        Supplier<List<Payer>> payers =
-                () -> books.checks.stream().map(Check::payer).distinct().toList();
+        Supplier<List<Relationship>> paying =
+                () -> books.checks.stream().map(Check::relationship).distinct().toList();
         return List.of(
                 new StepKind<>("offset", this::undecided, claim -> payWith(claim, "WO", choices.upTo(30_000))),
                 new StepKind<>("interest", this::undecided, claim -> payWith(claim, "L6", -choices.upTo(900))),
                 new StepKind<>(
-                        "check without claims", payers, payer -> deliver(capitationCheck(payer, nextCheckNumber()))),
-                new StepKind<>("unknown claim", payers, this::payPaperClaim),
+                        "check without claims", paying, each -> deliver(capitationCheck(each, nextCheckNumber()))),
+                new StepKind<>("unknown claim", paying, this::payPaperClaim),
                 new StepKind<>("reused check number", () -> books.checks, this::reuseNumber),
                 new StepKind<>("repeated 835", () -> books.checks, driver::remit));
     }
 
     private List<Claim> undecided() {
         return books.openClaims(
-                claim -> !claim.isSecondary() && !claim.undecidedServices().isEmpty());
+                claim -> !claim.isSelfPay() && !claim.isSecondary() && !claim.undecidedServices().isEmpty());
     }
 
     private List<Claim> divisible() {
@@ -122,7 +122,7 @@ final class PayerSteps {
 
     /** Returns the primary payers' decisions on which a secondary payer relies. */
     private List<Decision> coordinated() {
-        return correctable(each -> each.claim().visit.isCoordinated());
+        return correctable(each -> each.claim().visit.account().isCoordinated());
     }
 
     private Decision accept(Claim claim) {
@@ -131,13 +131,14 @@ final class PayerSteps {
 
     /** Sends a decision, sometimes in one check with the payment of another claim. */
     private void pay(Decision decision) {
-        send(decision.payer(), withAnotherPayment(decision));
+        send(decision.relationship(), withAnotherPayment(decision));
     }
 
     private List<Line> withAnotherPayment(Decision decision) {
         List<Line> lines = new ArrayList<>(List.of(Line.of(decision)));
         List<Claim> others = undecided().stream()
-                .filter(claim -> claim.payer == decision.payer() && !claim.equals(decision.claim()))
+                .filter(claim -> claim.relationship().equals(decision.relationship()))
+                .filter(claim -> !claim.equals(decision.claim()))
                 .toList();
         if (!others.isEmpty() && choices.oneIn(2)) {
             lines.add(Line.of(accept(choices.oneOf(others))));
@@ -154,7 +155,7 @@ final class PayerSteps {
         if (choices.oneIn(2)) {
             lines.add(Line.of(choices.oneIn(3) ? adjudicator.deny(claim, rest) : adjudicator.accept(claim, rest)));
         }
-        send(claim.payer, lines);
+        send(claim.relationship(), lines);
     }
 
     private void payWithMangledNumber(Claim claim) {
@@ -167,7 +168,7 @@ final class PayerSteps {
         claim.lineNumbers = List.of();
         Line line = Line.of(accept(claim).withNumber("PAPER" + books.nextNumber()));
         books.unmatched.put(line, false);
-        Check check = issue(claim.payer, nextCheckNumber(), List.of(line), List.of());
+        Check check = issue(claim.relationship(), nextCheckNumber(), List.of(line), List.of());
         deliver(check);
         driver.assign(check, line);
         books.unmatched.put(line, true);
@@ -175,13 +176,13 @@ final class PayerSteps {
     }
 
     private void reverse(Decision decision) {
-        send(decision.payer(), List.of(Line.reversalOf(decision)));
+        send(decision.relationship(), List.of(Line.reversalOf(decision)));
     }
 
     private void correct(Decision earlier) {
         List<Line> lines = new ArrayList<>(List.of(Line.reversalOf(earlier), Line.of(adjudicator.correct(earlier))));
         Collections.shuffle(lines, choices.random());
-        send(earlier.payer(), lines);
+        send(earlier.relationship(), lines);
     }
 
     /** The correction must not apply until the reversal has arrived, or the claim would be paid twice. */
@@ -191,19 +192,19 @@ final class PayerSteps {
         if (!correction.decision().adjustments().containsKey("OA*18")) {
             books.unmatched.put(correction, false);
         }
-        send(earlier.payer(), List.of(correction));
+        send(earlier.relationship(), List.of(correction));
         books.post(Line.reversalOf(correction.decision()));
     }
 
     /** The payment replaces the denial without waiting for its reversal. */
     private void payAfterDenial(Decision denial) {
-        send(denial.payer(), List.of(delayReversalOf(denial)));
+        send(denial.relationship(), List.of(delayReversalOf(denial)));
         books.post(Line.reversalOf(denial));
     }
 
     /** Issues a reversal without delivering it, and returns the correction. */
     private Line delayReversalOf(Decision earlier) {
-        Check reversal = issue(earlier.payer(), nextCheckNumber(), List.of(Line.reversalOf(earlier)), List.of());
+        Check reversal = issue(earlier.relationship(), nextCheckNumber(), List.of(Line.reversalOf(earlier)), List.of());
         Line correction = Line.of(adjudicator.correct(earlier));
         delayed.add(new DelayedReversal(reversal, correction));
         books.awaitingReversal.add(earlier.claim().visit);
@@ -228,48 +229,49 @@ final class PayerSteps {
         Decision decision = accept(claim);
         String reference = withheld < 0 ? decision.controlNumber() : "OLD" + books.nextNumber();
         List<ProviderAdjustment> adjustments = List.of(new ProviderAdjustment(reason, reference, withheld));
-        deliver(issue(claim.payer, nextCheckNumber(), withAnotherPayment(decision), adjustments));
+        deliver(issue(claim.relationship(), nextCheckNumber(), withAnotherPayment(decision), adjustments));
     }
 
-    private Check capitationCheck(Payer payer, String number) {
-        return issue(payer, number, List.of(), List.of(new ProviderAdjustment("CT", "MONTH", -choices.upTo(200_000))));
+    private Check capitationCheck(Relationship relationship, String number) {
+        ProviderAdjustment capitation = new ProviderAdjustment("CT", "MONTH", -choices.upTo(200_000));
+        return issue(relationship, number, List.of(), List.of(capitation));
     }
 
-    private void payPaperClaim(Payer payer) {
-        Person stranger = choices.person(books.nextNumber(), payer);
-        Visit visit = new Visit(stranger, "PAPER" + books.nextNumber(), books.nextDay());
-        Claim.Encounter unrecorded = new Claim.Encounter("", new Person.Card("", "", "", ""));
+    private void payPaperClaim(Relationship relationship) {
+        Person stranger = choices.person(books.nextNumber(), relationship.payer(), Payer.NONE);
+        Visit visit = new Visit(stranger, relationship, "PAPER" + books.nextNumber(), books.nextDay());
+        Claim.Encounter unrecorded = new Claim.Encounter("", new Person.Card("", "", ""));
         Decision decision = accept(new Claim(visit, unrecorded, choices.services(), List.of()));
         books.unmatched.put(Line.of(decision), false);
         pay(decision);
     }
 
     private void reuseNumber(Check earlier) {
-        Payer payer = earlier.payer();
+        Relationship relationship = earlier.relationship();
         deliver(undecided().stream()
-                .filter(claim -> claim.payer == payer)
+                .filter(claim -> claim.relationship().equals(relationship))
                 .findFirst()
-                .map(claim -> issue(payer, earlier.number(), List.of(Line.of(accept(claim))), List.of()))
-                .orElseGet(() -> capitationCheck(payer, earlier.number())));
+                .map(claim -> issue(relationship, earlier.number(), List.of(Line.of(accept(claim))), List.of()))
+                .orElseGet(() -> capitationCheck(relationship, earlier.number())));
     }
 
     private String nextCheckNumber() {
         return "K" + books.nextNumber();
     }
 
-    private void send(Payer payer, List<Line> lines) {
-        deliver(issue(payer, nextCheckNumber(), lines, List.of()));
+    private void send(Relationship relationship, List<Line> lines) {
+        deliver(issue(relationship, nextCheckNumber(), lines, List.of()));
     }
 
     /** A check cannot be negative, so the payer carries a negative sum forward and withholds it from its next check. */
-    private Check issue(Payer payer, String number, List<Line> lines, List<ProviderAdjustment> stated) {
+    private Check issue(Relationship relationship, String number, List<Line> lines, List<ProviderAdjustment> stated) {
         List<ProviderAdjustment> adjustments = new ArrayList<>(stated);
-        adjustments.add(new ProviderAdjustment("FB", "EARLIER", forwardBalances.getOrDefault(payer, 0L)));
+        adjustments.add(new ProviderAdjustment("FB", "EARLIER", forwardBalances.getOrDefault(relationship, 0L)));
         long net = Cents.sum(lines, Line::amount) - Cents.sum(adjustments, ProviderAdjustment::withheld);
         adjustments.add(new ProviderAdjustment("FB", number, Math.min(net, 0)));
         adjustments.removeIf(adjustment -> adjustment.withheld() == 0);
-        forwardBalances.put(payer, Math.max(-net, 0));
-        return new Check(payer, number, books.nextDay(), lines, adjustments);
+        forwardBalances.put(relationship, Math.max(-net, 0));
+        return new Check(relationship, number, books.nextDay(), lines, adjustments);
     }
 
     private void deliver(Check check) {

@@ -8,22 +8,24 @@ import java.util.List;
 final class Person {
 
     /** A hospital's registration of the person, with the id of its FHIR Patient. */
-    record Card(String id, String hospital, String recordNumber, String patient) {}
+    record Card(String id, String recordNumber, String patient) {}
 
     final String key;
     final String family;
     final String given;
     final LocalDate birthDate;
     final Payer primaryPayer;
+    final Payer secondaryPayer;
     final List<Card> cards = new ArrayList<>();
     boolean isLinked;
 
-    Person(String key, String family, String given, LocalDate birthDate, Payer primaryPayer) {
+    Person(String key, String family, String given, LocalDate birthDate, Payer primaryPayer, Payer secondaryPayer) {
         this.key = key;
         this.family = family;
         this.given = given;
         this.birthDate = birthDate;
         this.primaryPayer = primaryPayer;
+        this.secondaryPayer = secondaryPayer;
     }
 
     String memberId(Payer payer) {

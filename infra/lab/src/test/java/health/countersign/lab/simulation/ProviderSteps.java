@@ -1,29 +1,28 @@
 package health.countersign.lab.simulation;
 
+import static health.countersign.lab.simulation.Resource.PATIENT_PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.lab.X12Text;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The steps of the hospitals, the billing office and the patients. */
+/** The steps of the hospitals, the billing offices and the patients. */
 final class ProviderSteps {
 
-    private static final int PATIENTS = 3;
-    private static final Executor THREADS = task -> new Thread(task).start();
+    private record SentClaim(Provider provider, String segments) {}
 
     private final Books books;
     private final RandomChoices choices;
     private final ConsortiumDriver driver;
-    private final List<String> sentClaims = new ArrayList<>();
+    private final List<SentClaim> sentClaims = new ArrayList<>();
+    private int insuredVisits;
 
     ProviderSteps(Books books, RandomChoices choices, ConsortiumDriver driver) {
         this.books = books;
@@ -31,50 +30,53 @@ final class ProviderSteps {
         this.driver = driver;
     }
 
+    /** Registers a patient whose plans have one insurer, and one patient for each order of competing plans. */
     void registerPatients() {
-        for (int index = 0; index < PATIENTS; index++) {
-            books.people.add(choices.person(books.nextNumber(), index % 2 == 0 ? Payer.PRAIRIE : Payer.BOREAL));
-        }
+        books.people.add(choices.person(books.nextNumber(), Payer.PRAIRIE, Payer.BOREAL));
+        books.people.add(choices.person(books.nextNumber(), Payer.CEDAR, Payer.PRAIRIE));
+        books.people.add(choices.person(books.nextNumber(), Payer.BOREAL, Payer.CEDAR));
         books.people.stream()
-                .map(person -> inBackground(() -> {
-                    driver.register(person, "hospital-a");
-                    Stream.of(Payer.values()).forEach(payer -> driver.insure(person, payer));
+                .map(person -> Concurrency.inBackground(() -> {
+                    driver.register(person, Provider.LAKESIDE);
+                    Stream.of(person.primaryPayer, person.secondaryPayer).forEach(plan -> driver.insure(person, plan));
                 }))
                 .toList()
                 .forEach(CompletableFuture::join);
     }
 
-    /** Requests that mostly wait for their commits run side by side, which keeps a run short. */
-    private static CompletableFuture<Void> inBackground(Runnable requests) {
-        return CompletableFuture.runAsync(requests, THREADS);
-    }
-
     List<StepKind<?>> kinds() {
         return List.of(
                 new StepKind<>(
-                        "primary claim", 8, () -> books.people, each -> billVisit(each, choices.oneOf(each.cards))),
+                        "primary claim",
+                        7,
+                        () -> books.people,
+                        each -> billVisit(each, anyProvider(), choices.oneOf(each.cards))),
+                new StepKind<>("self-pay visit", 2, () -> books.people, this::billSelfPay),
                 new StepKind<>(
                         "secondary claim", () -> books.openClaims(Claim::canGoToSecondaryPayer), this::billSecondary),
                 new StepKind<>(
                         "secondary claim on a linked card",
                         () -> books.openClaims(claim -> claim.canGoToSecondaryPayer() && claim.visit.person.isLinked),
                         this::billSecondaryOnOtherCard),
-                new StepKind<>("replacement", () -> books.openClaims(ProviderSteps::isOnlyOpenClaim), this::replace),
+                new StepKind<>("replacement", () -> books.openClaims(Claim::isReplaceable), this::replace),
                 new StepKind<>(
                         "void",
-                        () -> books.openClaims(claim -> claim.isSecondary() || isOnlyOpenClaim(claim)),
+                        () -> books.openClaims(claim -> claim.isSecondary() || claim.isReplaceable()),
                         this::cancel),
                 new StepKind<>(
                         "repeated 837",
                         () -> IntStream.range(0, sentClaims.size()).boxed().toList(),
                         this::repeat),
-                new StepKind<>("patient's payment", () -> books.openClaims(claim -> true), this::collect),
+                new StepKind<>("patient's payment", books::openClaims, this::collect),
                 new StepKind<>("patient's payment equal to the payer's", this::equallyShared, this::collectEqualAmount),
-                new StepKind<>("refund", () -> books.openClaims(claim -> claim.visit.paidByPatient > 0), this::refund),
+                new StepKind<>(
+                        "refund",
+                        () -> books.openClaims(claim -> claim.visit.account().paidByPatient() > 0),
+                        this::refund),
                 new StepKind<>("write-off", () -> owing(ProviderSteps::disputed), this::writeOff),
                 new StepKind<>(
                         "patient's write-off",
-                        () -> owing(claim -> claim.visit.patientDebt()),
+                        () -> owing(claim -> claim.visit.account().patientDebt()),
                         this::writeOffForPatient),
                 new StepKind<>("duplicate card", () -> people(person -> person.cards.size() == 1), this::registerAgain),
                 new StepKind<>(
@@ -85,20 +87,34 @@ final class ProviderSteps {
         return books.people.stream().filter(condition).toList();
     }
 
-    private static boolean isOnlyOpenClaim(Claim claim) {
-        return claim.visit.openClaims().size() == 1;
+    private Provider anyProvider() {
+        return choices.oneOf(List.of(Provider.values()));
+    }
+
+    /** The office bills the patient through FHIR, and she pays all or a part at once. */
+    private void billSelfPay(Person person) {
+        Relationship relationship = new Relationship(anyProvider(), Payer.NONE);
+        Visit visit = new Visit(person, relationship, "SELF" + books.nextNumber(), books.nextDay());
+        Claim.Encounter encounter = driver.recordVisit(visit, choices.oneOf(person.cards));
+        Claim claim = new Claim(visit, encounter, choices.services(), List.of());
+        Resource bill = Resource.selfPayClaim(claim);
+        claim.id = bill.id();
+        driver.store(claim.provider().office, bill);
+        visit.claims.add(claim);
+        books.visits.add(visit);
+        collect(claim);
     }
 
     /** The three forms of the claim number are those that payers shorten, strip of zeros or change in case. */
-    private void billVisit(Person person, Person.Card card) {
+    private void billVisit(Person person, Provider provider, Person.Card card) {
         String serial = books.nextNumber();
         String number = choices.oneOf(List.of("V" + serial + "-LAKESIDE-FAMILY-CARE", "000" + serial, "ACCT" + serial));
-        Visit visit = new Visit(person, number, books.nextDay());
+        Visit visit = new Visit(person, new Relationship(provider, person.primaryPayer), number, books.nextDay());
         books.visits.add(visit);
         visit.authorization = nextAuthorization(visit, card, serial);
         visit.authorization.ifPresent(authorization -> driver.log().add("    " + authorization));
-        CompletableFuture<Void> decided =
-                inBackground(() -> visit.authorization.ifPresent(each -> new AuthorizationDriver(driver, each).play()));
+        CompletableFuture<Void> decided = Concurrency.inBackground(() -> visit.authorization.ifPresent(
+                each -> new AuthorizationDriver(driver, visit.relationship, each).play()));
         Claim.Encounter encounter = driver.recordVisit(visit, card);
         decided.join();
         submit(new Claim(visit, encounter, choices.services(), List.of()), "");
@@ -106,7 +122,7 @@ final class ProviderSteps {
 
     /** The stories take turns, so that a short run has all of them. Two visits in each round have no request. */
     private Optional<Authorization> nextAuthorization(Visit visit, Person.Card card, String serial) {
-        int turn = books.visits.indexOf(visit);
+        int turn = insuredVisits++;
         return Stream.of(Authorization.Story.values())
                 .skip(turn % (Authorization.Story.values().length + 2))
                 .findFirst()
@@ -118,7 +134,7 @@ final class ProviderSteps {
         submit(new Claim(primary.visit, primary.encounter, primary.services, primary.decidedLines()), "");
     }
 
-    /** Both hospitals have recorded the visit, each on its own card. */
+    /** The hospital has recorded the visit on both cards. */
     private void billSecondaryOnOtherCard(Claim primary) {
         List<Person.Card> cards = primary.visit.person.cards;
         Claim.Encounter copy =
@@ -126,43 +142,46 @@ final class ProviderSteps {
         submit(new Claim(primary.visit, copy, primary.services, primary.decidedLines()), "");
     }
 
+    /** A second biller then corrects the same claim, which reviewers must refuse. */
     private void replace(Claim earlier) {
         Claim replacement = new Claim(earlier.visit, earlier.encounter, choices.services(), List.of());
         replacement.isReplacement = true;
         earlier.isClosed = true;
         submit(replacement, earlier.id);
-        driver.replaceAgain(replacement);
+        assertThat(driver.tryStore(earlier.provider().office, driver.correction(replacement, earlier)))
+                .hasValueSatisfying(error -> assertThat(error).contains("replaced-twice"));
     }
 
     private void submit(Claim claim, String replaced) {
         String segments = X12Files.claim(claim, claim.isReplacement ? 7 : 1, replaced, books.nextDay());
-        sentClaims.add(segments);
-        claim.id = driver.submitClaim(segments);
+        sentClaims.add(new SentClaim(claim.provider(), segments));
+        claim.id = driver.submitClaim(claim.provider(), segments);
         claim.lineNumbers = driver.fetchLineNumbers(claim);
         claim.visit.claims.add(claim);
     }
 
     private void cancel(Claim claim) {
-        driver.submitClaim(X12Files.claim(claim, 8, claim.id, books.nextDay()));
+        driver.submitClaim(claim.provider(), X12Files.claim(claim, 8, claim.id, books.nextDay()));
         claim.isClosed = true;
     }
 
     /** The gateway may refuse the copy of a closed claim. In any case, no balance may change. */
     private void repeat(int index) {
-        driver.postClaims(X12Text.interchange("837", sentClaims.get(index)));
+        SentClaim sent = sentClaims.get(index);
+        driver.postClaims(sent.provider(), X12Text.interchange("837", sent.segments()));
     }
 
     /** A patient who owes nothing yet pays a deposit. */
     private void collect(Claim claim) {
-        long debt = claim.visit.patientDebt();
+        long debt = claim.visit.account().patientDebt();
         receive(claim, debt > 0 ? choices.allOrPartOf(debt) : choices.upTo(500));
     }
 
     private List<Decision> equallyShared() {
-        return books.openClaims(claim -> true).stream()
+        return books.openClaims().stream()
                 .flatMap(claim -> claim.decisions.stream())
                 .filter(decision -> decision.paid() > 0
-                        && decision.paid() <= decision.claim().visit.patientDebt())
+                        && decision.paid() <= decision.claim().visit.account().patientDebt())
                 .toList();
     }
 
@@ -170,27 +189,17 @@ final class ProviderSteps {
         receive(decision.claim(), decision.paid());
     }
 
-    /** Two users refund at once if the payments suffice for only one. Otherwise the second asks for too much. */
+    /** A second refund asks for one cent more than the patient has left, which reviewers must refuse. */
     private void refund(Claim claim) {
-        long amount = choices.allOrPartOf(claim.visit.paidByPatient);
-        long rest = claim.visit.paidByPatient - amount;
-        String receipt = "R" + books.nextNumber();
-        LocalDate day = books.nextDay();
-        if (amount > rest) {
-            List<CompletableFuture<Boolean>> attempts = Stream.of(receipt, receipt + "-2")
-                    .map(each ->
-                            CompletableFuture.supplyAsync(() -> driver.tryRefund(claim, amount, each, day), THREADS))
-                    .toList();
-            assertThat(attempts.stream().map(CompletableFuture::join)).containsExactlyInAnyOrder(true, false);
-        } else {
-            assertThat(driver.tryRefund(claim, amount, receipt, day)).isTrue();
-            assertThat(driver.tryRefund(claim, rest + 1, receipt + "-2", day)).isFalse();
-        }
-        claim.visit.paidByPatient = rest;
+        receive(claim, -choices.allOrPartOf(claim.visit.account().paidByPatient()));
+        long excessive = claim.visit.account().paidByPatient() + 1;
+        Resource second = Resource.posting(claim, PATIENT_PAYMENT, -excessive, books.nextReceipt(), books.nextDay());
+        assertThat(driver.tryStore(claim.provider().office, second))
+                .hasValueSatisfying(error -> assertThat(error).contains("refund-exceeds-payments"));
     }
 
     private void receive(Claim claim, long amount) {
-        claim.visit.paidByPatient += post(claim, "patient-payment", amount);
+        claim.receipts.put(post(claim, PATIENT_PAYMENT, amount), amount);
     }
 
     private List<Claim> owing(ToLongFunction<Claim> debt) {
@@ -200,26 +209,32 @@ final class ProviderSteps {
     private static long disputed(Claim claim) {
         return Math.min(
                 Cents.sum(claim.decisionsOf(claim.payer), Decision::denied) - claim.writtenOff,
-                claim.visit.debts().getOrDefault(claim.payer.id, 0L));
+                claim.visit.account().debts().getOrDefault(claim.payer.id, 0L));
     }
 
     private void writeOff(Claim claim) {
-        claim.writtenOff += post(claim, "write-off", choices.allOrPartOf(disputed(claim)));
+        long amount = choices.allOrPartOf(disputed(claim));
+        post(claim, "write-off", amount);
+        claim.writtenOff += amount;
     }
 
     private void writeOffForPatient(Claim claim) {
-        claim.visit.writtenOffForPatient +=
-                post(claim, "patient-write-off", choices.allOrPartOf(claim.visit.patientDebt()));
+        long amount = choices.allOrPartOf(claim.visit.account().patientDebt());
+        post(claim, "patient-write-off", amount);
+        claim.writtenOffForPatient += amount;
     }
 
-    private long post(Claim claim, String type, long amount) {
-        driver.post(claim, type, amount, "R" + books.nextNumber(), books.nextDay());
-        return amount;
+    /** Records one of the office's own postings, and returns its receipt number. */
+    private String post(Claim claim, String type, long amount) {
+        String receipt = books.nextReceipt();
+        driver.log().add("    %s %s of %s".formatted(type, receipt, Cents.format(amount)));
+        driver.store(claim.provider().office, Resource.posting(claim, type, amount, receipt, books.nextDay()));
+        return receipt;
     }
 
     private void registerAgain(Person person) {
-        driver.register(person, "hospital-b");
-        billVisit(person, person.cards.get(1));
+        driver.register(person, Provider.HILLTOP);
+        billVisit(person, Provider.HILLTOP, person.cards.get(1));
     }
 
     private void link(Person person) {

@@ -35,8 +35,9 @@ record RandomChoices(Random random) {
                 .toList();
     }
 
-    Person person(String key, Payer primaryPayer) {
-        return new Person(key, name(), name(), LocalDate.of(1940, 1, 1).plusDays(upTo(20_000)), primaryPayer);
+    Person person(String key, Payer primaryPayer, Payer secondaryPayer) {
+        LocalDate birthDate = LocalDate.of(1940, 1, 1).plusDays(upTo(20_000));
+        return new Person(key, name(), name(), birthDate, primaryPayer, secondaryPayer);
     }
 
     private String name() {

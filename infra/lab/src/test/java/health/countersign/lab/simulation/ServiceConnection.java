@@ -1,12 +1,12 @@
 package health.countersign.lab.simulation;
 
-import java.util.Optional;
-
-/** The HTTP interfaces of a running consortium. A service is named by its organization, or is one of the gateways. */
+/** The HTTP interfaces of a running consortium. A service is named by its member, or is a member's gateway. */
 public interface ServiceConnection {
 
-    String OFFICE_GATEWAY = "gateway";
-    String PAYER_GATEWAY = "payer-gateway";
+    /** Returns the name of the X12 gateway of a billing office or an insurer. */
+    static String gatewayOf(String member) {
+        return member + "-gateway";
+    }
 
     /** Returns the body of a successful GET request. */
     String read(String service, String path);
@@ -21,12 +21,12 @@ public interface ServiceConnection {
     void discard(String gateway, String message);
 
     /**
-     * Creates or updates a FHIR resource, and waits for the commit.
+     * Creates or updates a FHIR resource in a batch, and returns the batch response once it is committed or refused.
      *
      * @param fields the JSON members besides {@code resourceType} and {@code id}
      */
-    void store(String author, String type, String id, String fields);
+    String put(String author, String type, String id, String fields);
 
-    /** Works like {@link #store}, but returns the error instead of failing if the resource is refused. */
-    Optional<String> tryStore(String author, String type, String id, String fields);
+    /** Returns whether a member has received the commit of a change. */
+    boolean hasCommitted(String member, String change);
 }

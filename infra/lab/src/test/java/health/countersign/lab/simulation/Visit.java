@@ -3,119 +3,39 @@ package health.countersign.lab.simulation;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/** The account of one visit in the simulation's books. */
+/** A visit in the simulation's books, with the claims that bill it. */
 final class Visit {
 
-    static final String PATIENT = "patient";
-
     final Person person;
+
+    /** The treating provider, and the payer of the primary claims. */
+    final Relationship relationship;
+
     final String number;
     final LocalDate day;
     final List<Claim> claims = new ArrayList<>();
     Optional<Authorization> authorization = Optional.empty();
-    long paidByPatient;
-    long writtenOffForPatient;
 
-    Visit(Person person, String number, LocalDate day) {
+    Visit(Person person, Relationship relationship, String number, LocalDate day) {
         this.person = person;
+        this.relationship = relationship;
         this.number = number;
         this.day = day;
     }
 
-    List<Claim> openClaims() {
-        return claims.stream().filter(claim -> !claim.isClosed).toList();
+    /** Returns the account that the provider keeps, with the claims to all payers. */
+    Account account() {
+        return new Account(this, claims);
     }
 
-    /** Returns the money that the provider has received from the payers and the patient, less reversals. */
-    long paid() {
-        return paidByPatient + Cents.sum(claims, claim -> Cents.sum(claim.decisions, Decision::paid));
-    }
-
-    long patientDebt() {
-        return debts().getOrDefault(PATIENT, 0L);
-    }
-
-    /** Returns what each payer, by its id, and the patient owe. A negative amount is a credit. */
-    Map<String, Long> debts() {
-        Map<String, Long> debts = new TreeMap<>(Map.of(PATIENT, -paidByPatient));
-        openClaims().stream().filter(claim -> !claim.isSecondary()).forEach(claim -> divideCharge(claim, debts));
-        openClaims().forEach(claim -> subtractPayments(claim, debts));
-        openClaims().forEach(claim -> writeOff(debts, claim.payer.id, claim.writtenOff));
-        writeOff(debts, PATIENT, writtenOffForPatient);
-        // Money stays on the account until it is returned. Everything else ends with a voided or replaced claim.
-        claims.stream().filter(claim -> claim.isClosed).forEach(claim -> subtractPayments(claim, debts));
-        debts.values().removeIf(debt -> debt == 0);
-        return debts;
-    }
-
-    private static void subtractPayments(Claim claim, Map<String, Long> debts) {
-        claim.decisions.forEach(decision -> debts.merge(decision.payer().id, -decision.paid(), Long::sum));
-    }
-
-    /** A write-off brings in no money, so it must not create a credit if the debt has become smaller since. */
-    private static void writeOff(Map<String, Long> debts, String debtor, long amount) {
-        debts.computeIfPresent(debtor, (_, debt) -> debt - clamp(amount, debt));
-    }
-
-    /** Divides the charge by the primary payer's current decisions, whichever ones the secondary payer has seen. */
-    private void divideCharge(Claim primary, Map<String, Long> debts) {
-        List<Decision> decisions = primary.decisionsOf(primary.payer);
-        long left = Cents.sum(decisions, Decision::patientShare);
-        long kept = primary.charge() - Cents.sum(decisions, Decision::contractual) - left;
-        debts.merge(primary.payer.id, kept, Long::sum);
-        debts.merge(PATIENT, left, Long::sum);
-        if (isCoordinated()) {
-            coordinate(primary, left, kept - Cents.sum(decisions, Decision::paid), debts);
-        }
-    }
-
-    /**
-     * Moves the amounts that the secondary payer owes or has decided.
-     *
-     * @param left the patient's share according to the primary payer
-     * @param open the amount that the primary payer has denied, or has not decided
-     */
-    private void coordinate(Claim primary, long left, long open, Map<String, Long> debts) {
-        List<Decision> decisions = secondaryDecisions();
-        long paid = Cents.sum(decisions, Decision::paid);
-        long stated = Cents.sum(decisions, Decision::patientShare);
-        long wanted = decisions.isEmpty() ? primary.charge() : paid + stated + Cents.sum(decisions, Decision::denied);
-        long fromPatient = Math.min(left, wanted);
-        long fromPrimary = clamp((takesPlaceOf(primary) ? wanted : paid) - left, open);
-        long toPatient = clamp(fromPatient + fromPrimary - paid, stated);
-        debts.merge(primary.payer.id, -fromPrimary, Long::sum);
-        debts.merge(primary.payer.other().id, fromPatient + fromPrimary - toPatient, Long::sum);
-        debts.merge(PATIENT, toPatient - fromPatient, Long::sum);
-    }
-
-    /**
-     * Returns whether the secondary payer divides the primary payer's open amount too. That payer must have accepted
-     * nothing. Unless it has denied every service, the secondary payer must also have accepted the claim.
-     */
-    private boolean takesPlaceOf(Claim primary) {
-        return primary.decisionsOf(primary.payer).stream().allMatch(Decision::isDenial)
-                && (primary.undecidedServices().isEmpty()
-                        || !secondaryDecisions().stream().allMatch(Decision::isDenial));
-    }
-
-    private static long clamp(long amount, long max) {
-        return Math.max(0, Math.min(amount, max));
-    }
-
-    private List<Decision> secondaryDecisions() {
-        return openClaims().stream()
-                .flatMap(claim -> claim.decisionsOf(person.primaryPayer.other()).stream())
+    /** Returns the account with only the claims that a member has a part in, or empty if there is no such claim. */
+    Optional<Account> accountAt(String member) {
+        List<Claim> readable = claims.stream()
+                .filter(claim -> claim.relationship().includes(member))
                 .toList();
-    }
-
-    /** Returns whether the secondary payer has an open claim, or has decided as a crossover. */
-    boolean isCoordinated() {
-        return openClaims().stream().anyMatch(Claim::isSecondary)
-                || !secondaryDecisions().isEmpty();
+        return readable.isEmpty() ? Optional.empty() : Optional.of(new Account(this, readable));
     }
 
     @Override

@@ -8,22 +8,20 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Writes the segments between ST and SE of the office's 837 files and the payers' 835 files. */
+/** Writes the segments between ST and SE of the offices' 837 files and the payers' 835 files. */
 final class X12Files {
-
-    static final String NPI = "1234567893";
 
     private static final String CLAIM = """
             BHT*0019*00*B%s*%s*1745*CH~
             NM1*41*2*LAKESIDE*****46*LAKESIDE~PER*IC*DESK*TE*5550100100~NM1*40*2*COUNTERSIGN*****46*COUNTERSIGN~
-            HL*1**20*1~NM1*85*2*LAKESIDE*****XX*%s~N3*12 SHORE ROAD~N4*MADISON*WI*537030001~REF*EI*390000001~
+            HL*1**20*1~NM1*85*2*%s*****XX*%s~N3*12 SHORE ROAD~N4*MADISON*WI*537030001~REF*EI*390000001~
             HL*2*1*22*0~SBR*%s*18*******CI~NM1*IL*1*%s~N3*4 BIRCH LANE~N4*MADISON*WI*53703~DMG*D8*%s*F~
             NM1*PR*2*%s*****PI*%s~CLM*%s*%s***11:B:%s*Y*A*Y*Y~%sREF*EA*%s~NTE*ADD*VISIT %s~HI*ABK:J069~
             """;
 
     private static final String CHECK = """
             BPR*%s************%s~TRN*1*%s*1%s~N1*PR*%s~N3*1 STATE ST~N4*MADISON*WI*53703~REF*2U*%s~
-            PER*BL*EDI DESK*TE*5550100200~N1*PE*LAKESIDE*XX*%s~
+            PER*BL*EDI DESK*TE*5550100200~N1*PE*%s*XX*%s~
             """;
 
     private X12Files() {}
@@ -39,7 +37,8 @@ final class X12Files {
         String heading = CLAIM.formatted(
                 BASIC_ISO_DATE.format(today),
                 BASIC_ISO_DATE.format(today),
-                NPI,
+                claim.provider(),
+                claim.provider().npi,
                 claim.isSecondary() ? "S" : "P",
                 person.x12Name(claim.payer),
                 BASIC_ISO_DATE.format(person.birthDate),
@@ -67,7 +66,7 @@ final class X12Files {
     }
 
     private static String primaryPayer(Claim claim) {
-        Payer primary = claim.payer.other();
+        Payer primary = claim.visit.person.primaryPayer;
         return "SBR*P*18*******CI~AMT*D*%s~OI***Y***Y~NM1*IL*1*%s~NM1*PR*2*%s*****PI*%s~"
                 .formatted(
                         Cents.format(Cents.sum(claim.priorDecisions, Decision.Line::paid)),
@@ -92,7 +91,7 @@ final class X12Files {
         return line
                 + "SVD*%s*%s*HC:%s**1~%sDTP*573*D8*%s~"
                         .formatted(
-                                claim.payer.other().id,
+                                claim.visit.person.primaryPayer.id,
                                 Cents.format(prior.paid()),
                                 service.code(),
                                 join(prior.adjustments(), each -> cas(each.code(), each.amount())),
@@ -108,13 +107,14 @@ final class X12Files {
                 check.payer().taxId,
                 check.payer(),
                 check.payer().id,
-                NPI);
+                check.payee(),
+                check.payee().npi);
         String adjustments = join(
                 check.adjustments(),
                 each -> "*%s:%s*%s".formatted(each.reason(), each.reference(), Cents.format(each.withheld())));
         return heading
                 + (check.lines().isEmpty() ? "" : "LX*1~" + join(check.lines(), X12Files::claimPayment))
-                + (adjustments.isEmpty() ? "" : "PLB*" + NPI + "*20261231" + adjustments + "~");
+                + (adjustments.isEmpty() ? "" : "PLB*" + check.payee().npi + "*20261231" + adjustments + "~");
     }
 
     private static String claimPayment(Check.Line line) {
@@ -128,7 +128,8 @@ final class X12Files {
                         line.isReversal() ? "" : Cents.format(decision.patientShare()),
                         decision.controlNumber(),
                         decision.claim().isReplacement ? 7 : 1);
-        String name = "NM1*QC*1*" + decision.claim().visit.person.x12Name(decision.payer()) + "~";
+        String name = "NM1*QC*1*" + decision.claim().visit.person.x12Name(decision.payer()) + "~"
+                + claimId(decision.claim());
         return decision.isItemized()
                 ? clp + name + join(decision.lines(), each -> servicePayment(decision.claim(), each, line.sign()))
                 : clp
@@ -136,6 +137,11 @@ final class X12Files {
                                 decision.adjustments().entrySet(),
                                 each -> cas(each.getKey(), line.sign() * each.getValue()))
                         + name;
+    }
+
+    /** Only its id tells a claim from an equal predecessor. A claim that was keyed in by hand has lost that id. */
+    private static String claimId(Claim claim) {
+        return claim.repeatsPredecessor && !claim.lineNumbers.isEmpty() ? "REF*D9*" + claim.id + "~" : "";
     }
 
     private static String servicePayment(Claim claim, Decision.Line line, long sign) {

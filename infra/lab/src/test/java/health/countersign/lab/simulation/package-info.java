@@ -1,5 +1,5 @@
 /**
- * A seeded simulation of a provider's billing, with its own books. It uses no code of the product, and reaches the
+ * A seeded simulation of billing among competitors, with its own books. It uses no code of the product, and reaches the
  * consortium only through HTTP. All amounts are in cents.
  */
 package health.countersign.lab.simulation;
