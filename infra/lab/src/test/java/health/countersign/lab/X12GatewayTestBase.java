@@ -332,12 +332,10 @@ abstract class X12GatewayTestBase {
     }
 
     static RestClient client(URI address, String audience, String caller) {
-        LocalKeyTokenIssuer tokens = LocalKeyTokenIssuer.of(files);
-        return RestClient.of(
-                vertx,
-                address,
-                () -> Future.succeededFuture(tokens.tokenAt(
-                        new OrganizationId(audience), new OrganizationId(caller), "test", LocalTokenScopes.ALL)));
+        String token = LocalKeyTokenIssuer.of(files)
+                .withLifetime(Duration.ofHours(1))
+                .tokenAt(new OrganizationId(audience), new OrganizationId(caller), "test", LocalTokenScopes.ALL);
+        return RestClient.of(vertx, address, () -> Future.succeededFuture(token));
     }
 
     static URI address(String organization) {
