@@ -140,7 +140,8 @@ final class ReleasedClaim {
     }
 
     private void awaitLatestChange(String member) {
-        eventually(() -> assertThat(get(member, "/v1/proposals/" + latestChange).json().getString("state"))
+        eventually(() -> assertThat(
+                        get(member, "/v1/proposals/" + latestChange).json().getString("state"))
                 .as(member)
                 .isEqualTo("committed"));
     }

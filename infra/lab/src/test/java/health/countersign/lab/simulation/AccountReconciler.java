@@ -69,7 +69,8 @@ record AccountReconciler(Books books, ConsortiumDriver driver, String member, Se
     private void expectAccounts(Comparison comparison, Person person, Person.Card card) {
         for (Account account : accounts()) {
             if (account.visit().person.equals(person)
-                    && (person.isLinked || account.claims().getFirst().encounter.card().equals(card))) {
+                    && (person.isLinked
+                            || account.claims().getFirst().encounter.card().equals(card))) {
                 comparison.expect(
                         accountKey(names(account.claims().stream()), card),
                         account.debts() + ", receipts " + account.receipts());

@@ -32,7 +32,8 @@ record AuthorizationDriver(ConsortiumDriver driver, Relationship relationship, A
     /** Submits a request, and returns the reference to its stored Claim. */
     private String submit(String identifier, String more) {
         String hospital = relationship.provider().hospital;
-        String patient = driver.connection().read(hospital, "/fhir/Patient/" + authorization.card().patient());
+        String patient = driver.connection()
+                .read(hospital, "/fhir/Patient/" + authorization.card().patient());
         driver.connection().submit(hospital, messages().request(identifier, authorization.isUrgent(), patient, more));
         return "Claim/"
                 + Polling.until(

@@ -52,7 +52,9 @@ final class Books {
 
     /** Returns whether a card belongs to this run. */
     boolean hasCard(String id) {
-        return people.stream().flatMap(person -> person.cards.stream()).anyMatch(card -> card.id().equals(id));
+        return people.stream()
+                .flatMap(person -> person.cards.stream())
+                .anyMatch(card -> card.id().equals(id));
     }
 
     /** Returns the claims that a step may change, including voided and replaced claims. */

@@ -99,7 +99,9 @@ record ConcurrentSteps(Books books, RandomChoices choices, ConsortiumDriver driv
                 .asString()
                 .contains(code);
         int winner = errors.indexOf(Optional.empty());
-        driver.log().add("    user %d at %s wins".formatted(winner + 1, attempts.get(winner).member()));
+        driver.log()
+                .add("    user %d at %s wins"
+                        .formatted(winner + 1, attempts.get(winner).member()));
         attempts.get(winner).booking().run();
     }
 

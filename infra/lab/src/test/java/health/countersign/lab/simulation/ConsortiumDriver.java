@@ -28,7 +28,8 @@ record ConsortiumDriver(ServiceConnection connection, List<String> log) {
     /** Registers a person at a hospital, which opens a card. */
     void register(Person person, Provider provider) {
         String number = "MRN" + person.key + person.cards.size();
-        Resource patient = new Resource("Patient", """
+        Resource patient = new Resource(
+                "Patient", """
                 "identifier": [{"system": "https://%s.example/mrn", "value": "%s"}], "gender": "female",
                 "birthDate": "%s", "name": [{"family": "%s", "given": ["%s"]}]
                 """.formatted(provider.hospital, number, person.birthDate, person.family, person.given));
@@ -43,7 +44,8 @@ record ConsortiumDriver(ServiceConnection connection, List<String> log) {
         Resource coverage = new Resource("Coverage", """
                 "status": "active", "subscriberId": "%s", "beneficiary": {"reference": "Patient/%s"},
                 "payor": [{"identifier": {"value": "%s"}, "display": "%s"}], "period": {"start": "2000-01-01"}
-                """.formatted(person.memberId(payer), person.cards.getFirst().patient(), payer.id, payer));
+                """.formatted(
+                        person.memberId(payer), person.cards.getFirst().patient(), payer.id, payer));
         store(payer.insurer, coverage, Relationship.MEMBERS);
     }
 

@@ -82,7 +82,8 @@ public record PasMessages(String patient, List<String> codes, String npi, String
      * @param action returns the review action for a code, such as {@code A1}
      */
     public String decision(String request, Instant created, UnaryOperator<String> action) {
-        return withUrls("""
+        return withUrls(
+                """
                 %s, "request": {"reference": "%s"}, "outcome": "complete", "item": [%s]
                 """.formatted(COMMON.formatted(patient, created, insurer), request, items(DECIDED_ITEM, action)));
     }

@@ -96,8 +96,9 @@ final class PayerSteps {
     }
 
     private List<Claim> undecided() {
-        return books.openClaims(
-                claim -> !claim.isSelfPay() && !claim.isSecondary() && !claim.undecidedServices().isEmpty());
+        return books.openClaims(claim -> !claim.isSelfPay()
+                && !claim.isSecondary()
+                && !claim.undecidedServices().isEmpty());
     }
 
     private List<Claim> divisible() {

@@ -51,7 +51,8 @@ record Resource(String type, String id, String fields) {
         return new Resource("Encounter", """
                 "status": "finished", "class": {"code": "AMB"}, "subject": {"reference": "Patient/%s"},
                 "period": {"start": "%2$s", "end": "%2$s"}, "serviceProvider": %3$s
-                """.formatted(card.patient(), visit.day, NPI.formatted(visit.relationship.provider().npi)));
+                """.formatted(
+                        card.patient(), visit.day, NPI.formatted(visit.relationship.provider().npi)));
     }
 
     static Resource selfPayClaim(Claim claim) {
@@ -64,7 +65,8 @@ record Resource(String type, String id, String fields) {
                         service.code()))
                 .collect(Collectors.joining(","));
         String provider = NPI.formatted(claim.provider().npi);
-        return new Resource("Claim", """
+        return new Resource(
+                "Claim", """
                 %s, "identifier": [{"value": "%s"}], "provider": %s, "priority": {"coding": [{"code": "normal"}]},
                 "insurance": [{"sequence": 1, "focal": true, "coverage": {"display": "Self-pay"}}],
                 "item": [%s], "total": %s
@@ -77,7 +79,8 @@ record Resource(String type, String id, String fields) {
                 %s, "insurer": {"display": "%s"}, "request": {"reference": "Claim/%s"}, "outcome": "complete",
                 "requestor": {"identifier": {"system": "https://countersign.health/organizations", "value": "%s"}},
                 "payment": {"type": {"text": "complete"}, "amount": %s}
-                """.formatted(heading(claim), payer, claim.id, claim.provider().hospital, money(claim.charge())));
+                """.formatted(
+                        heading(claim), payer, claim.id, claim.provider().hospital, money(claim.charge())));
     }
 
     /**
@@ -94,7 +97,8 @@ record Resource(String type, String id, String fields) {
                 "status": "active", "created": "%1$s", "paymentDate": "%1$s", "paymentAmount": %2$s,
                 "paymentIdentifier": {"value": "%3$s"}, "detail": [{"request": {"reference": "Claim/%4$s"}, %5$s,
                  "type": {"coding": [{"system": "https://countersign.health/posting-types", "code": "%6$s"}]}}]
-                """.formatted(day, total, receipt, claim.id, detail.formatted(money(amount)), type));
+                """.formatted(
+                        day, total, receipt, claim.id, detail.formatted(money(amount)), type));
     }
 
     private static String heading(Claim claim) {

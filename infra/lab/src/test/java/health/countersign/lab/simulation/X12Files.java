@@ -128,8 +128,8 @@ final class X12Files {
                         line.isReversal() ? "" : Cents.format(decision.patientShare()),
                         decision.controlNumber(),
                         decision.claim().isReplacement ? 7 : 1);
-        String name = "NM1*QC*1*" + decision.claim().visit.person.x12Name(decision.payer()) + "~"
-                + claimId(decision.claim());
+        String name =
+                "NM1*QC*1*" + decision.claim().visit.person.x12Name(decision.payer()) + "~" + claimId(decision.claim());
         return decision.isItemized()
                 ? clp + name + join(decision.lines(), each -> servicePayment(decision.claim(), each, line.sign()))
                 : clp

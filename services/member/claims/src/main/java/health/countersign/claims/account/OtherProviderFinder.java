@@ -17,7 +17,8 @@ record OtherProviderFinder(ResourceAccessPolicy access) {
     List<OrganizationId> of(List<CardId> cards) {
         RestrictedChangeTable restricted = new RestrictedChangeTable(access.session());
         return cards.stream()
-                .filter(card -> access.ownCards().contains(card) && access.caller().isPatientOrGuardian())
+                .filter(card ->
+                        access.ownCards().contains(card) && access.caller().isPatientOrGuardian())
                 .filter(card -> access.allows("Claim", card))
                 .flatMap(card -> restricted.withheldClaims(card).stream())
                 .flatMap(change -> RestrictedEntryAccess.findHeader(access.session(), change).stream())

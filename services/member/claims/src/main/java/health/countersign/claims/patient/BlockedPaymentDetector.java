@@ -66,7 +66,9 @@ public final class BlockedPaymentDetector {
     public boolean isDecisionBlocked(CurrentResourceVersion entry, JsonNode request) {
         CardState card = cards.computeIfAbsent(entry.card(), this::state);
         return card.isPaused()
-                || (epoch.hasRelationships(Section.INSURANCE) ? mayBeOutdated(entry) : lacksPayer(card, entry, request));
+                || (epoch.hasRelationships(Section.INSURANCE)
+                        ? mayBeOutdated(entry)
+                        : lacksPayer(card, entry, request));
     }
 
     /**

@@ -123,7 +123,9 @@ class AuthorizationReviewTest extends EvidenceTestBase {
         submitRequest(A, request("q2", UPDATES_REQUEST));
         write(INSURER, decision("q2"));
         openLinked(MEMBERS);
-        write(OFFICE, entry("Claim", "b", BY_HOSPITAL, insurer(INSURER), itemWithNumber("PA7"), "'total':{'value':900}"));
+        write(
+                OFFICE,
+                entry("Claim", "b", BY_HOSPITAL, insurer(INSURER), itemWithNumber("PA7"), "'total':{'value':900}"));
         Content.Entry denial = entry("ClaimResponse", "r", """
                 'status':'active','outcome':'complete','request':{'reference':'Claim/b'},'adjudication':[{
                 'category':{'coding':[{'code':'CO'}]},'reason':{'coding':[{'code':'197'}]},'amount':{'value':900}}]

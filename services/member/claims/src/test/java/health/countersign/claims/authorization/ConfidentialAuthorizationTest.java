@@ -23,7 +23,9 @@ class ConfidentialAuthorizationTest extends EvidenceTestBase {
                         submitRequest(A, labeled("R", request("q1"))).get(1),
                         submitRequest(A, request("q2", UPDATES_FIRST)).get(1),
                         write(INSURER, decision("q2")),
-                        write(OFFICE, bill("c1", INSURER, BY_HOSPITAL, "'insurance':[{'focal':true,'preAuthRef':['PA7']}]")),
+                        write(
+                                OFFICE,
+                                bill("c1", INSURER, BY_HOSPITAL, "'insurance':[{'focal':true,'preAuthRef':['PA7']}]")),
                         write(OFFICE, bill("c4", INSURER, BY_HOSPITAL, X12_LINE)),
                         write(OFFICE, bill("c2", INSURER, BY_HOSPITAL, itemWithNumber("pa7 ")))))
                 .allMatch(change -> change.proposal().header().isConfidentialClaim())

@@ -103,7 +103,8 @@ abstract class CheckTestBase extends InMemoryConsortiumTestBase {
         CardId card = consortium.openCard(
                 A, resource("Patient", "p1", "'name':[{'family':'%s','given':['Ann']}]".formatted(family)));
         String provider = author.equals(OFFICE) ? "Hospital A" : "";
-        consortium.write(author, InMemoryConsortium.change(card, resource("Claim", "c1", """
+        consortium.write(
+                author, InMemoryConsortium.change(card, resource("Claim", "c1", """
                 'patient':{'reference':'Patient/p1'},'identifier':[{'value':'%s'}],
                 'provider':{'identifier':{'value':'77'},'display':'%s'},'insurer':{'display':'Insurer'},
                 'insurance':[{'coverage':{'identifier':{'value':'M-5000'}}}]""".formatted(number, provider))));

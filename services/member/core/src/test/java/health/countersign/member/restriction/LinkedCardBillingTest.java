@@ -149,7 +149,11 @@ class LinkedCardBillingTest extends ClaimTestBase {
     }
 
     private static Content.Entry response(String claim) {
-        return entry("ClaimResponse", "r1", "'requestor':{'display':'Hospital A'}", "'status':'active','outcome':'complete','request':" + claim);
+        return entry(
+                "ClaimResponse",
+                "r1",
+                "'requestor':{'display':'Hospital A'}",
+                "'status':'active','outcome':'complete','request':" + claim);
     }
 
     private static String literal(String id) {

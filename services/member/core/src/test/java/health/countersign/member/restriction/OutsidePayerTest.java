@@ -147,7 +147,8 @@ class OutsidePayerTest extends ClaimTestBase {
 
         ProposalSubmitted claim = member(OFFICE).sign(update(OFFICE, entry("Claim", "c1", payer)));
 
-        assertThat(claim.proposal().header().relationship().orElseThrow().payer()).isEmpty();
+        assertThat(claim.proposal().header().relationship().orElseThrow().payer())
+                .isEmpty();
     }
 
     @Test
