@@ -57,7 +57,7 @@ class DemoIT {
 
         String output = demo(bundle, files);
 
-        assertThat(output).contains("committed          " + bundle.entries(), "10 of 10 refused or flagged");
+        assertThat(output).contains("committed          " + bundle.entries(), "11 of 11 refused or flagged");
         assertThat(scanner.find(output.getBytes(UTF_8))).isEmpty();
         assertThat(scanner.findInFiles(directory.resolve("data").resolve("organizations")))
                 .isNotEmpty();

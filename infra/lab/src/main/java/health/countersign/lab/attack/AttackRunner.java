@@ -18,6 +18,7 @@ public final class AttackRunner {
             new ReplayedProposalAttack(),
             new PhantomClaimAttack(),
             new DoublePaymentAttack(),
+            new ForeignClaimAttack(),
             new WrongLaneAttack(),
             new DirectLedgerWriteAttack(),
             dishonestSeals);

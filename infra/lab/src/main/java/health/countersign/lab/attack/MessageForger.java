@@ -17,11 +17,15 @@ import health.countersign.domain.Nonce;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.ProtocolFeature;
+import health.countersign.domain.Relationship;
+import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewScope;
 import health.countersign.domain.Section;
+import health.countersign.domain.Signature;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
+import health.countersign.domain.Wrap;
 import health.countersign.ledger.Ed25519;
 import health.countersign.ledger.LaneTransactionBuilder;
 import health.countersign.ledger.Operation;
@@ -33,16 +37,19 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Builds the messages that dishonest members could create with their own keys. */
 public final class MessageForger {
     private static final int HASH = 32;
     private static final int HALF_HASH = 16;
+    private static final Duration REVIEW_PERIOD = Duration.ofMinutes(10);
 
     private final ConsortiumClients clients;
     private final Epoch epoch;
@@ -93,16 +100,78 @@ public final class MessageForger {
                 Bytes.random(HASH).digest(),
                 new ContentReference(ciphertext.digest(), template.content().key()),
                 document.terms(Section.MEDICAL).orElseThrow().policy().text(),
-                clock.instant().plus(Duration.ofMinutes(10)),
+                clock.instant().plus(REVIEW_PERIOD),
                 Nonce.of(Bytes.random(HALF_HASH).array()),
                 HeaderExtensions.NONE);
-        return new Proposal(header, approvalKey(author).sign(Proposal.signedBytes(header)));
+        return sign(header);
+    }
+
+    /**
+     * Builds a change that replaces the entries of a committed claim, and names its author as their provider. It has no
+     * payer and no other reader, so it needs only one approval of its header.
+     */
+    Proposal takeover(Proposal claim, OrganizationId author, Bytes ciphertext) {
+        Header original = claim.header();
+        Relationship own = new Relationship(author, Optional.empty());
+        Stream<Touch> entries = original.touches().stream()
+                .filter(touch -> !touch.equals(original.relationshipTouch().orElseThrow()))
+                .map(touch -> new Touch(touch.key(), Optional.of(claim.id())));
+        RestrictedAudience readers = original.audience().orElseThrow();
+        RestrictedAudience alone =
+                new RestrictedAudience(readers.level(), List.of(author), readers.key(), readers.index());
+        return sign(new Header(
+                document.version(),
+                original.card(),
+                original.section(),
+                author,
+                original.parties(),
+                Stream.concat(entries, Stream.of(new Touch(own.touchKey(original.card()), Optional.empty())))
+                        .sorted(Comparator.comparing(Touch::key))
+                        .toList(),
+                List.of(),
+                Bytes.random(HASH).digest(),
+                new ContentReference(ciphertext.digest(), original.content().key()),
+                original.policy(),
+                clock.instant().plus(REVIEW_PERIOD),
+                Nonce.of(Bytes.random(HALF_HASH).array()),
+                new HeaderExtensions(
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.of(alone),
+                        List.of(),
+                        Optional.of(own))));
+    }
+
+    /** Returns a signed wrap for the author of a restricted change. Members skip such a change if it has no wrap. */
+    Wrap authorWrap(Proposal proposal) {
+        Header header = proposal.header();
+        Bytes sealed = garbage();
+        Function<Signature, Wrap> wrap = signature -> new Wrap(
+                header.consortium(),
+                header.card(),
+                header.section(),
+                Wrap.Purpose.RESTRICTED,
+                header.audience().orElseThrow().key(),
+                header.author(),
+                sealed,
+                header.author(),
+                signature);
+        // The signed bytes omit the signature, so any signature can serve as a placeholder.
+        byte[] signed = wrap.apply(proposal.signature()).signedBytes();
+        return wrap.apply(approvalKey(header.author()).sign(signed));
+    }
+
+    private Proposal sign(Header header) {
+        return new Proposal(header, approvalKey(header.author()).sign(Proposal.signedBytes(header)));
     }
 
     /** Returns an approval that claims to come from {@code name} but is signed with the key of {@code signer}. */
     Approval approval(Proposal proposal, OrganizationId name, OrganizationId signer) {
-        ReviewScope basis =
-                document.reads(name, proposal.header().section()) ? ReviewScope.CONTENT : ReviewScope.HEADER;
+        Header header = proposal.header();
+        boolean reads = document.reads(name, header.section()) && !header.isWithheldFrom(name);
+        ReviewScope basis = reads ? ReviewScope.CONTENT : ReviewScope.HEADER;
         byte[] bytes = Approval.signedBytes(document.version(), proposal.id(), name, basis, List.of());
         return new Approval(
                 proposal.id(), name, basis, List.of(), approvalKey(signer).sign(bytes));

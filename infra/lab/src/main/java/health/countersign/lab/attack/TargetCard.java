@@ -16,6 +16,7 @@ import io.vertx.core.buffer.Buffer;
  * @param opening the change that created the card
  * @param observation the change that added the Observation
  * @param transaction the ledger transaction that contains the Observation's change
+ * @param claim the change that added the Claim
  * @param visitCitation the proof, included with the Claim, that the Encounter was committed
  */
 public record TargetCard(
@@ -26,6 +27,7 @@ public record TargetCard(
         ChangeId observation,
         String transaction,
         String claimId,
+        ChangeId claim,
         Buffer visitCitation) {
 
     /** Creates the card and its entries. The future completes when all of them are committed. */
@@ -85,6 +87,7 @@ public record TargetCard(
                             new ChangeId(observed.result().change()),
                             ((Outcome) all.resultAt(0)).event().data().getString("transaction"),
                             claim,
+                            new ChangeId(claimed.result().change()),
                             citation.result()));
         }
 

@@ -33,7 +33,7 @@ import picocli.CommandLine.ParentCommand;
             "Runs a whole consortium, sends it patient records and attacks it.",
             "Five organizations, a Kafka broker and a ledger node start in this JVM. The demo submits"
                     + " complete patient records. Each FHIR resource is sent by the organization responsible for"
-                    + " it. The demo then runs ten attacks, verifies every lane in a new process, and reports the"
+                    + " it. The demo then runs eleven attacks, verifies every lane in a new process, and reports the"
                     + " outcome of every resource."
         },
         footer = {
