@@ -24,8 +24,8 @@ enum LeakDefect {
             "A billing office ignores that a claim states a restricted diagnosis.",
             "member.citation.ClaimCheck#readResponse(OrganizationId, Object)",
             DefectAdvice.EmptiesEachResult.class,
-            "confidential-claim/diagnosis-claim at clinic (KAFKA)",
-            "decrypted change"),
+            "confidential-claim/diagnosis-claim at hospital-a (GUARDIAN)",
+            "as guardian"),
     KEEP_ERASED_MESSAGES(
             "A gateway does not erase the messages of an erased section.",
             "gateway.delivery.ErasureClient#mustErase(Query, String)",

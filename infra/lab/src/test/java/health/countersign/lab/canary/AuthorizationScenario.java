@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -41,11 +40,11 @@ record AuthorizationScenario(CanaryPatient patient) implements Scenario {
                 ordinary("request"), ORDINARY, client.largeNote(evidence("evidence-file")), ordinary("number"));
         patient.put(patient.entry("Condition", "{code: ?}", AuthorizationClient.diagnosis(LABELED_LATER)));
         client.authorize(
-                labeledLater("late-request"),
+                confidential("late-request").text(),
                 LABELED_LATER,
                 client.note(evidence("late-evidence")),
-                labeledLater("late-number"));
-        patient.awaitDelivery(HOSPITAL, CLINIC);
+                confidential("late-number").text());
+        patient.awaitShownToGuardian("late-request", "late-number");
     }
 
     @Override
@@ -59,15 +58,7 @@ record AuthorizationScenario(CanaryPatient patient) implements Scenario {
                         .require(Set.of(Exposure.FEED), AUTHOR)
                         .text());
         patient.put(CanaryPatient.labeled(patient.search("Condition").get(0)));
-        for (OrganizationId provider : List.of(HOSPITAL, CLINIC)) {
-            patient.awaitProtection(() -> {
-                String card = patient.consortium()
-                        .staff(provider)
-                        .get("/v1/cards/" + patient.card())
-                        .encode();
-                return !card.contains(patient.word("late-request")) && !card.contains(patient.word("late-number"));
-            });
-        }
+        patient.awaitHiddenFromGuardian("late-request", "late-number");
         patient.awaitDelivery(HOSPITAL, CLINIC);
         assertThatCode(this::checkPacks).doesNotThrowAnyException();
     }
@@ -117,16 +108,12 @@ record AuthorizationScenario(CanaryPatient patient) implements Scenario {
 
     private String ordinary(String name) {
         return patient.marker(name)
-                .readBy(MEMBERS.toArray(OrganizationId[]::new))
-                .require(EnumSet.of(Exposure.CURRENT, Exposure.GUARDIAN), AUTHOR, HOSPITAL, CLINIC)
+                .readBy(AUTHOR, OFFICE, INSURER)
+                .require(EnumSet.of(Exposure.CURRENT, Exposure.GUARDIAN), AUTHOR)
                 .text();
     }
 
     private Marker confidential(String name) {
         return patient.marker(name).readBy(AUTHOR, OFFICE, INSURER);
-    }
-
-    private String labeledLater(String name) {
-        return confidential(name).labeledAfterReaching(HOSPITAL, CLINIC).text();
     }
 }

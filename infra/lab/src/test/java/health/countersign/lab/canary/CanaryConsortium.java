@@ -28,7 +28,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.assertj.core.util.introspection.FieldSupport;
 
-/** The five default organizations in this JVM, each with a gateway and a ward system that receives its HL7 v2 feed. */
+/**
+ * The seven organizations of {@link FoundingTerms#networkExample} in this JVM, each with a gateway and a ward system
+ * that receives its HL7 v2 feed.
+ */
 final class CanaryConsortium implements AutoCloseable {
     /** The organization that treats the patients and labels their entries. */
     static final OrganizationId AUTHOR = new OrganizationId("hospital-a");
@@ -37,8 +40,14 @@ final class CanaryConsortium implements AutoCloseable {
     static final OrganizationId CLINIC = new OrganizationId("clinic");
     static final OrganizationId OFFICE = new OrganizationId("billing-office");
     static final OrganizationId INSURER = new OrganizationId("insurer");
+
+    /** The billing office of {@link #HOSPITAL}. The other providers use {@link #OFFICE}. */
+    static final OrganizationId RIVAL_OFFICE = new OrganizationId("rival-office");
+
+    static final OrganizationId RIVAL_INSURER = new OrganizationId("rival-insurer");
     static final List<OrganizationId> PROVIDERS = List.of(AUTHOR, HOSPITAL, CLINIC);
-    static final List<OrganizationId> MEMBERS = List.of(AUTHOR, HOSPITAL, CLINIC, OFFICE, INSURER);
+    static final List<OrganizationId> MEMBERS =
+            List.of(AUTHOR, HOSPITAL, CLINIC, OFFICE, INSURER, RIVAL_OFFICE, RIVAL_INSURER);
     /** The watched X12 folder, within the folder of each organization. */
     static final String X12_FOLDER = "exchange";
 
@@ -59,7 +68,7 @@ final class CanaryConsortium implements AutoCloseable {
     void start() throws IOException {
         LogConfigurator.logTo(files.log(), false);
         consortium = ConsortiumFixtures.startLocal(
-                files, FoundingTerms.localExample().withLanes(2));
+                files, FoundingTerms.networkExample().withLanes(2));
         session = new DemoClientSession(files);
         issuer = LocalKeyTokenIssuer.of(files).withLifetime(Duration.ofMinutes(30));
         for (OrganizationId member : MEMBERS) {

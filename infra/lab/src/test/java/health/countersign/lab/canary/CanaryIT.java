@@ -7,8 +7,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that labeled and erased facts reach nobody who must not have them, through any route, feed or stored byte.
- * {@code docs/privacy/reference.md} describes the test, and {@code PlantedLeaksIT} checks that it finds leaks.
+ * Checks that claims, labeled facts and erased facts reach nobody who must not have them, through any route, feed or
+ * stored byte. {@code docs/privacy/reference.md} describes the test, and {@code PlantedLeaksIT} checks that it finds
+ * leaks.
  */
 class CanaryIT {
     @Test

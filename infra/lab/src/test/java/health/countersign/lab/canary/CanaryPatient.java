@@ -215,6 +215,24 @@ final class CanaryPatient {
                 .until(() -> isProtected.call() || Instant.now().isAfter(protectionDeadline));
     }
 
+    /** Waits until a guardian at the author reads the words with these names on the card. */
+    void awaitShownToGuardian(String... names) {
+        ApiCaller guardian = guardianAtAuthor();
+        Stream.of(names).forEach(name -> guardian.await("/v1/cards/" + card, word(name)));
+    }
+
+    /** Waits, like {@link #awaitProtection}, until a guardian at the author reads none of these words on the card. */
+    void awaitHiddenFromGuardian(String... names) {
+        ApiCaller guardian = guardianAtAuthor();
+        awaitProtection(() -> Stream.of(names)
+                .map(this::word)
+                .noneMatch(guardian.get("/v1/cards/" + card).encode()::contains));
+    }
+
+    private ApiCaller guardianAtAuthor() {
+        return Reader.family(consortium, AUTHOR, id).getFirst().api();
+    }
+
     /** Waits until a gateway has delivered the message with this number. */
     void awaitMessage(OrganizationId member, String number) {
         awaitDelivered(

@@ -7,6 +7,8 @@ import static health.countersign.lab.canary.CanaryConsortium.INSURER;
 import static health.countersign.lab.canary.CanaryConsortium.MEMBERS;
 import static health.countersign.lab.canary.CanaryConsortium.OFFICE;
 import static health.countersign.lab.canary.CanaryConsortium.PROVIDERS;
+import static health.countersign.lab.canary.CanaryConsortium.RIVAL_INSURER;
+import static health.countersign.lab.canary.CanaryConsortium.RIVAL_OFFICE;
 import static health.countersign.platform.http.JsonTemplates.arrayAt;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.eventually;
@@ -34,7 +36,7 @@ record ErasureScenario(CanaryPatient patient, boolean wholeCard) implements Scen
         for (InputFormat format : formats()) {
             Marker marker = patient.marker(format).erasedAfterReaching(AUTHOR, HOSPITAL, CLINIC);
             if (format == InputFormat.HOME_LOCATION) {
-                marker.erasedAfterReaching(OFFICE, INSURER);
+                marker.erasedAfterReaching(OFFICE, INSURER, RIVAL_OFFICE, RIVAL_INSURER);
             }
             format.send(patient, marker, false);
             if (format == InputFormat.HL7V2_RESULT) {
@@ -46,7 +48,7 @@ record ErasureScenario(CanaryPatient patient, boolean wholeCard) implements Scen
         if (wholeCard) {
             billAndSearch();
         }
-        // This entry follows the claim, which would otherwise be confidential and reach fewer organizations.
+        // This entry follows the claim, which would otherwise be confidential.
         InputFormat.CDA.send(patient, patient.marker("restricted").erasedAfterReaching(AUTHOR), true);
         patient.awaitDelivery(HOSPITAL, CLINIC);
     }
@@ -62,9 +64,11 @@ record ErasureScenario(CanaryPatient patient, boolean wholeCard) implements Scen
 
     private void billAndSearch() {
         OrganizationId[] members = MEMBERS.toArray(OrganizationId[]::new);
-        for (String name :
-                List.of("family-name", "record-number", "member-id", "claim", "response", "request", "number")) {
+        for (String name : List.of("family-name", "record-number", "member-id")) {
             patient.marker(name).erasedAfterReaching(members);
+        }
+        for (String name : List.of("claim", "response", "request", "number")) {
+            patient.marker(name).erasedAfterReaching(AUTHOR, OFFICE, INSURER);
         }
         X12Billing billing = new X12Billing(patient);
         billing.insure();
@@ -77,12 +81,15 @@ record ErasureScenario(CanaryPatient patient, boolean wholeCard) implements Scen
         patient.put(patient.visit(day));
         billing.bill(OFFICE, patient.word("claim"), day, "M545");
         billing.remit(OFFICE, patient.word("claim"), patient.word("response"), Optional.empty());
-        // The other providers do not get the check, so their gateways write a notice, which the erasure must remove.
-        billing.awaitFile(HOSPITAL, patient.word("claim"));
-        billing.awaitFile(CLINIC, patient.word("claim"));
-        for (OrganizationId member : MEMBERS) {
+        // The provider's gateway writes a file too, which the erasure must remove.
+        billing.awaitFile(AUTHOR, patient.word("claim"));
+        for (OrganizationId member : List.of(AUTHOR, OFFICE, INSURER)) {
             ApiCaller staff = patient.consortium().staff(member);
             staff.await("/fhir/ClaimResponse?patient=" + patient.id(), patient.word("response"));
+        }
+        for (OrganizationId member : MEMBERS) {
+            ApiCaller staff = patient.consortium().staff(member);
+            staff.await("/fhir/Coverage?patient=" + patient.id(), patient.word("member-id"));
             staff.get("/fhir/Patient?family=" + patient.word("family-name"));
             // A search without a result is logged under no card.
             staff.get("/fhir/Coverage?status=cancelled&identifier=" + patient.word("member-id"));

@@ -7,13 +7,14 @@ import static health.countersign.lab.canary.CanaryConsortium.INSURER;
 import static health.countersign.lab.canary.CanaryConsortium.MEMBERS;
 import static health.countersign.lab.canary.CanaryConsortium.OFFICE;
 
-import health.countersign.domain.OrganizationId;
 import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Optional;
 
-/** Bills and pays an ordinary visit, and then labels the visit. The claim and its response must follow. */
+/**
+ * Bills and pays an ordinary visit, and then labels the visit. The claim and its response must become confidential,
+ * which hides them from guardians.
+ */
 final class LateLabeledClaimScenario implements Scenario {
     private final CanaryPatient patient;
     private JsonObject visit;
@@ -38,28 +39,17 @@ final class LateLabeledClaimScenario implements Scenario {
         String number = marker("claim");
         billing.bill(OFFICE, number, day, "M545");
         billing.remit(OFFICE, number, marker("response"), Optional.empty());
-        patient.awaitDelivery(HOSPITAL, CLINIC);
+        patient.awaitShownToGuardian("claim", "response");
     }
 
     private String marker(String name) {
-        return patient.marker(name)
-                .readBy(AUTHOR, OFFICE, INSURER)
-                .labeledAfterReaching(HOSPITAL, CLINIC)
-                .text();
+        return patient.marker(name).readBy(AUTHOR, OFFICE, INSURER).text();
     }
 
     @Override
     public void protect() {
         patient.put(CanaryPatient.labeled(visit));
-        for (OrganizationId provider : List.of(HOSPITAL, CLINIC)) {
-            patient.awaitProtection(() -> {
-                String card = patient.consortium()
-                        .staff(provider)
-                        .get("/v1/cards/" + patient.card())
-                        .encode();
-                return !card.contains(patient.word("claim")) && !card.contains(patient.word("response"));
-            });
-        }
+        patient.awaitHiddenFromGuardian("claim", "response");
         patient.writeControl(AUTHOR, HOSPITAL, CLINIC);
         patient.awaitDelivery(HOSPITAL, CLINIC);
     }

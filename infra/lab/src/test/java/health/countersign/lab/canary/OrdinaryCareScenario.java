@@ -7,7 +7,6 @@ import static health.countersign.lab.canary.CanaryConsortium.INSURER;
 import static health.countersign.lab.canary.CanaryConsortium.MEMBERS;
 import static health.countersign.lab.canary.CanaryConsortium.OFFICE;
 
-import health.countersign.domain.OrganizationId;
 import java.time.LocalDate;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -39,13 +38,17 @@ record OrdinaryCareScenario(CanaryPatient patient) implements Scenario {
         Marker account = patient.marker("other-account")
                 .allow(EnumSet.range(Exposure.STORED, Exposure.HISTORY), INSURER, AUTHOR, OFFICE)
                 .require(Set.of(Exposure.JOURNAL), INSURER, OFFICE);
+        patient.marker(X12Billing.checkName(number))
+                .readBy(AUTHOR, OFFICE, INSURER)
+                .allow(Set.of(Exposure.GUARDIAN), AUTHOR);
         billing.remit(OFFICE, number, billingMarker("response").text(), Optional.of(account.text()));
     }
 
     private Marker billingMarker(String name) {
         return patient.marker(name)
-                .readBy(MEMBERS.toArray(OrganizationId[]::new))
-                .allow(Set.of(Exposure.GUARDIAN), AUTHOR, HOSPITAL, CLINIC);
+                .readBy(AUTHOR, OFFICE, INSURER)
+                .require(Set.of(Exposure.KAFKA), AUTHOR, OFFICE, INSURER)
+                .require(Set.of(Exposure.GUARDIAN), AUTHOR);
     }
 
     @Override

@@ -26,6 +26,7 @@ interface Scenario {
                 new LateLabeledClaimScenario(patient.apply("billed-then-labeled")),
                 new AuthorizationScenario(patient.apply("authorization")),
                 new OrdinaryCareScenario(patient.apply("ordinary-care")),
+                new CompetitorScenario(patient.apply("competitors")),
                 new ErasureScenario(patient.apply("erased-section"), false),
                 new ErasureScenario(patient.apply("erased-card"), true));
     }

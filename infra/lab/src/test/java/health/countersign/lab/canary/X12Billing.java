@@ -76,9 +76,14 @@ record X12Billing(CanaryPatient patient) {
         String adjustment = offset.map(reference -> "PLB*%s*20261231*WO:%s*15~".formatted(CanaryPatient.NPI, reference))
                 .orElse("");
         BigDecimal paid = BigDecimal.valueOf(offset.isPresent() ? 135 : 150);
-        String check = patient.word("check " + number);
+        String check = patient.word(checkName(number));
         deliver(INSURER, "/v1/remittances", X12Text.remittance(check, paid, CanaryPatient.NPI, claim + adjustment));
         awaitFile(biller, payerNumber);
+    }
+
+    /** Returns the name of the word that serves as the number of the check for a claim. */
+    static String checkName(String number) {
+        return "check " + number;
     }
 
     private void deliver(OrganizationId sender, String route, String file) {

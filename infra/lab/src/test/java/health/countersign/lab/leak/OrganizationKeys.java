@@ -1,6 +1,7 @@
 package health.countersign.lab.leak;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.consortium.keys.PrivateWrappingKey;
@@ -10,6 +11,8 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.Event;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Section;
+import health.countersign.domain.Sha256;
 import health.countersign.domain.Wrap;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.LogContents;
@@ -31,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * All content keys that an organization can obtain: those in its read model, and those that its private keys decrypt
- * among the wraps (encrypted keys) in Kafka.
+ * among the wraps (encrypted keys) in Kafka. Decryption also tries the index keys that it can derive from them.
  */
 public final class OrganizationKeys {
     private static final Pattern WRAPPING_KEY = Pattern.compile("\"algorithm\":\"X25519\",\"private\":\"([\\w-]+)\"");
@@ -104,11 +107,25 @@ public final class OrganizationKeys {
     }
 
     private Optional<byte[]> tryAllKeys(Header header, Bytes ciphertext) {
-        Set<Bytes> keys = keys(header.card().value(), header.section().wire());
+        Set<Bytes> keys = new HashSet<>(keys(header.card().value(), header.section().wire()));
+        if (header.relationship().isPresent()) {
+            keys.addAll(deriveIndexKeys(header));
+        }
         return Stream.concat(Stream.of(Optional.<Bytes>empty()), keys.stream().map(Optional::of))
                 .flatMap(restricted -> keys.stream().map(key -> new SectionKeySet(key, key).contentKey(restricted)))
                 .flatMap(key -> SectionKeyContentCipher.decrypt(key, header, ciphertext).stream())
                 .findFirst();
+    }
+
+    /**
+     * Derives the index key of a section that was never erased, as the protocol specifies for relationships. No wrap
+     * carries that key, so without this step no claim could be decrypted, and a leaked claim key would go unnoticed.
+     */
+    private List<Bytes> deriveIndexKeys(Header header) {
+        byte[] label = ("index|" + header.section().wire() + "|").getBytes(UTF_8);
+        return keys(header.card().value(), Section.IDENTITY.wire()).stream()
+                .map(identity -> Bytes.of(Sha256.hmac(identity.array(), label)))
+                .toList();
     }
 
     /** Returns the plaintext of each change among the events that these keys decrypt. */
