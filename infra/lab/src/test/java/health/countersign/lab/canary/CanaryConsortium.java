@@ -48,6 +48,9 @@ final class CanaryConsortium implements AutoCloseable {
     static final List<OrganizationId> PROVIDERS = List.of(AUTHOR, HOSPITAL, CLINIC);
     static final List<OrganizationId> MEMBERS =
             List.of(AUTHOR, HOSPITAL, CLINIC, OFFICE, INSURER, RIVAL_OFFICE, RIVAL_INSURER);
+
+    /** The parties of a card without bills. Each further party would review all changes, and slow the test down. */
+    static final List<OrganizationId> WITHOUT_RIVALS = List.of(AUTHOR, HOSPITAL, CLINIC, OFFICE, INSURER);
     /** The watched X12 folder, within the folder of each organization. */
     static final String X12_FOLDER = "exchange";
 

@@ -9,6 +9,7 @@ import static health.countersign.lab.canary.CanaryConsortium.OFFICE;
 import static health.countersign.lab.canary.CanaryConsortium.PROVIDERS;
 import static health.countersign.lab.canary.CanaryConsortium.RIVAL_INSURER;
 import static health.countersign.lab.canary.CanaryConsortium.RIVAL_OFFICE;
+import static health.countersign.lab.canary.CanaryConsortium.WITHOUT_RIVALS;
 import static health.countersign.platform.http.JsonTemplates.arrayAt;
 import static health.countersign.platform.http.JsonTemplates.json;
 import static health.countersign.processes.Eventually.eventually;
@@ -32,7 +33,7 @@ import java.util.Set;
 record ErasureScenario(CanaryPatient patient, boolean wholeCard) implements Scenario {
     @Override
     public void share() {
-        patient.register(MEMBERS);
+        patient.register(wholeCard ? MEMBERS : WITHOUT_RIVALS);
         for (InputFormat format : formats()) {
             Marker marker = patient.marker(format).erasedAfterReaching(AUTHOR, HOSPITAL, CLINIC);
             if (format == InputFormat.HOME_LOCATION) {

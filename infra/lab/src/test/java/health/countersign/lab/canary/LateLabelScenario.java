@@ -3,7 +3,7 @@ package health.countersign.lab.canary;
 import static health.countersign.lab.canary.CanaryConsortium.AUTHOR;
 import static health.countersign.lab.canary.CanaryConsortium.CLINIC;
 import static health.countersign.lab.canary.CanaryConsortium.HOSPITAL;
-import static health.countersign.lab.canary.CanaryConsortium.MEMBERS;
+import static health.countersign.lab.canary.CanaryConsortium.WITHOUT_RIVALS;
 import static health.countersign.platform.http.JsonTemplates.json;
 
 import health.countersign.lab.attack.FhirSamples;
@@ -72,7 +72,7 @@ final class LateLabelScenario implements Scenario {
     }
 
     static void handOver(CanaryPatient patient) {
-        JsonObject request = json("{parties: ?, history: true, reason: 'moved'}", CanaryPatient.names(MEMBERS));
+        JsonObject request = json("{parties: ?, history: true, reason: 'moved'}", CanaryPatient.names(WITHOUT_RIVALS));
         patient.awaitCommit(patient.author().post("/v1/cards/%s/parties".formatted(patient.card()), request));
     }
 }
