@@ -196,7 +196,10 @@ class SeparateProgramsIT {
         FoundingTerms defaults = FoundingTerms.localExample().withLanes(4);
         Map<Section, SectionAccessRules> sections = new EnumMap<>(defaults.sections());
         sections.computeIfPresent(Section.BILLING, (section, terms) -> readBy(terms, "billing", "insurance"));
-        sections.computeIfPresent(Section.INSURANCE, (section, terms) -> readBy(terms, "billing", "insurance"));
+        sections.put(
+                Section.INSURANCE,
+                new SectionAccessRules(
+                        roles("insurance"), roles("billing", "insurance"), PolicyParser.parse("all(role:billing)")));
         sections.put(
                 Section.CONSENT,
                 new SectionAccessRules(

@@ -446,7 +446,10 @@ public final class MemberAccessMatrix {
         if (!canaries.mayCite(caller.organization(), change.section(), parties)) {
             return 403;
         }
-        if (!canaries.reads(service, change.section(), parties)) {
+        // A claim is never cited. Only a service's own users get its content, by change id, for an export.
+        boolean exports = absent == 404 && caller.organization().equals(service);
+        if (!canaries.reads(service, change.section(), parties)
+                || (change.section().holdsClaims() && !exports)) {
             return absent;
         }
         // The requests name no billed visit, so a caller that cannot read the section gets only Encounters.

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that each organization has exactly the card sections that it is allowed to read. The check covers both API
- * responses and the organization's files on disk.
+ * Checks that each organization has exactly the card sections that it is allowed to read, and only the claims in
+ * which it has a part. The check covers both API responses and the organization's files on disk.
  */
 public final class SectionVisibilityCheck {
     private static final String LEAVES = "type,id,code,period,encounter,patient";
@@ -123,15 +123,26 @@ public final class SectionVisibilityCheck {
             String citation = "/v1/cards/%s/changes/%s/citation?entry=0&fields=".formatted(card, id);
             Response leaves = get(clients, author, reader, citation + LEAVES);
             Response content = get(clients, author, reader, citation + "content");
-            boolean reads = document.reads(reader, Section.of(change.getString("section")));
-            // The request names no billed visit, so a billing office gets only Encounters.
-            boolean cited =
-                    reads || (document.writes(reader, Section.BILLING) && startsWithVisit(clients, author, card, id));
-            assertThat(leaves.status()).as(leaves.problem().toString()).isEqualTo(cited ? 200 : 403);
-            assertThat(content.status()).as(content.problem().toString()).isEqualTo(reads ? 200 : 403);
+            Section section = Section.of(change.getString("section"));
+            boolean reads = document.reads(reader, section);
+            boolean bills = document.writes(reader, Section.BILLING);
+            if (section.holdsClaims()) {
+                // A change with an audience is never cited. Only a service's own users get its content, for an export.
+                int withheld = reads || bills ? 404 : 403;
+                assertStatus(leaves, withheld);
+                assertStatus(content, reader.equals(author) ? 200 : withheld);
+            } else {
+                // The request names no billed visit, so a billing office gets only Encounters.
+                assertStatus(leaves, reads || (bills && startsWithVisit(clients, author, card, id)) ? 200 : 403);
+                assertStatus(content, reads ? 200 : 403);
+            }
             bodies.addAll(List.of(leaves.body(), content.body()));
         }
         return bodies;
+    }
+
+    private static void assertStatus(Response response, int status) {
+        assertThat(response.status()).as(response.problem().toString()).isEqualTo(status);
     }
 
     private static boolean startsWithVisit(
@@ -158,16 +169,20 @@ public final class SectionVisibilityCheck {
                 .toList();
     }
 
+    private boolean reads(OrganizationId reader, Section section) {
+        return document.reads(reader, section) && !new ClaimAudience(document).excludes(reader, section);
+    }
+
     private List<Section> readableSections(OrganizationId reader) {
         return Stream.of(Section.values())
-                .filter(section -> document.reads(reader, section))
+                .filter(section -> reads(reader, section))
                 .filter(section -> !bundle.texts(section).isEmpty())
                 .toList();
     }
 
     private List<String> forbiddenTexts(OrganizationId reader) {
         return Stream.of(Section.values())
-                .filter(section -> !document.reads(reader, section))
+                .filter(section -> !reads(reader, section))
                 .flatMap(section -> bundle.texts(section).stream())
                 .toList();
     }
