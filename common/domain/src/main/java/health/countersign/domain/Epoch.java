@@ -104,7 +104,7 @@ public final class Epoch {
         return amendment.map(Amendment::features).orElse(document.features());
     }
 
-    /** Returns the names of the protocol features that the next amendment enables. */
+    /** Returns the names of the supported protocol features that are not enabled. */
     public List<String> missingFeatures() {
         return ProtocolFeature.supportedNames().stream()
                 .filter(name -> !features().contains(name))

@@ -48,7 +48,9 @@ record ClaimSummarizer(PostingJournal journal, BilledClaim claim, List<BilledCla
             return false;
         }
         if (claim.state() == ClaimState.PAID_IN_PART) {
-            return balance(List.of(claim)).add(balance(later)).signum() <= 0;
+            // A self-pay claim has no decision, and an earlier claim to an insurer can still hold its charge.
+            BigDecimal held = claim.leadingDecisions().isEmpty() ? balance(earlier) : BigDecimal.ZERO;
+            return held.add(balance(List.of(claim))).add(balance(later)).signum() <= 0;
         }
         boolean isCovered = (claim.isRefused() || hasWriteOff())
                 ? paid.compareTo(claim.charge().get()) >= 0

@@ -29,6 +29,13 @@ class SelfPayTest {
     }
 
     @Test
+    void selfPayClaimIsNotPaidWhileAnInsurerOwesItsCharge() {
+        entries.claim("c2", "", 2, "99214=200").putObject("insurer").put("display", "Self-pay");
+
+        assertThat(entries.claims()).containsExactly("c1 submitted 0 200", "c2 paid-in-part 0 0");
+    }
+
+    @Test
     void namedInsurerOwesTheChargeWhateverTheCoverageIsCalled() {
         claim.withObject("/insurance/0/coverage").put("display", "Self-pay");
 

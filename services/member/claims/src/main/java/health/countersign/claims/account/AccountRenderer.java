@@ -74,7 +74,11 @@ record AccountRenderer(
                 .put("card", entry.card().value())
                 .put("entry", entry.id())
                 .put("number", resource.at("/identifier/0/value").asText())
-                .put("payer", claim.payer().name());
+                .put(
+                        "payer",
+                        claim.payer().equals(Debtor.PATIENT)
+                                ? BillingReport.payerName(resource, "")
+                                : claim.payer().name());
         addAmounts(row, claim);
         row.set("findings", AuthorizationFlags.codes(flags.onBill(claim.id())));
         row.set("flags", AuthorizationFlags.details(flags.onBill(claim.id())));

@@ -204,7 +204,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
     }
 
     /** Returns the payer's name as the claim states it, or else the payer's member id. */
-    private static String payerName(JsonNode claim, String member) {
+    static String payerName(JsonNode claim, String member) {
         Payer payer = new Payer(claim.path("insurer"), Payer.focalInsurance(claim));
         if (!payer.name().isEmpty()) {
             return payer.name();

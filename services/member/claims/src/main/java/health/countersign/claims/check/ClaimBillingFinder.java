@@ -115,10 +115,16 @@ final class ClaimBillingFinder {
 
     private Billing billing(CurrentResourceVersion claim) {
         ResourceRepository.Content content = resources.content(claim);
-        Optional<Relationship> relationship =
-                RestrictedEntryAccess.findHeader(session, content.change()).flatMap(Header::relationship);
-        if (relationship.isPresent()) {
-            return new Billing(relationship.map(Relationship::provider).filter(this::treatsPatients), content.author());
+        Optional<Header> header = RestrictedEntryAccess.findHeader(session, content.change());
+        Optional<OrganizationId> provider = header.flatMap(Header::relationship).map(Relationship::provider);
+        if (provider.isPresent()) {
+            // An office still posts the payments for a claim that its provider has corrected.
+            OrganizationId office = resources.versions(claim).stream()
+                    .map(ResourceRepository.Content::author)
+                    .filter(author -> !author.equals(provider.get()) && header.get().isInRelationship(author))
+                    .findFirst()
+                    .orElse(content.author());
+            return new Billing(provider.filter(this::treatsPatients), office);
         }
         if (treatsPatients(content.author())) {
             return new Billing(Optional.of(content.author()), content.author());

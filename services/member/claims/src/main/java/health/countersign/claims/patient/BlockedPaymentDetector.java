@@ -5,6 +5,7 @@ import health.countersign.accounts.account.ClaimSummary;
 import health.countersign.accounts.account.Debtor;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
@@ -12,8 +13,10 @@ import health.countersign.member.access.PrivacyNotice;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.billing.SettlementPolicy;
 import health.countersign.member.billing.StoredRelationshipFinder;
+import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.relationship.RelationshipResolver;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
@@ -84,9 +87,14 @@ public final class BlockedPaymentDetector {
         return !relationships.isFollowedBy(self.id(), signed.change(), signed.tree());
     }
 
+    /** Confidential changes do not count, because the flag would reveal them. Their claims are withheld too. */
     private boolean hasWithheldClaims(CardId card) {
-        return new LinkedCardFinder(access.session())
-                .of(card).stream().anyMatch(new RestrictedChangeTable(access.session())::hasWithheldClaims);
+        SqlSession session = access.session();
+        return new LinkedCardFinder(session)
+                .of(card).stream()
+                        .flatMap(each -> new RestrictedChangeTable(session).withheldClaims(each).stream())
+                        .flatMap(change -> RestrictedEntryAccess.findHeader(session, change).stream())
+                        .anyMatch(Header::isPayerRestricted);
     }
 
     private boolean lacksPayer(CardState card, CurrentResourceVersion entry, JsonNode claim) {

@@ -34,6 +34,7 @@ class OtherProviderReportTest extends BillingTestBase {
         consortium.useRelationships(false);
         write(OFFICE, bill("c1", INSURER, BY_HOSPITAL));
         consortium.useRelationships(true);
+        write(CLINIC, labeled("R", bill("secret", INSURER)));
         assertThat(claimStates(B)).containsExactly("c1 submitted");
 
         write(INSURER, response("c1", 100));
@@ -41,7 +42,7 @@ class OtherProviderReportTest extends BillingTestBase {
 
         assertThat(claimStates(B)).containsExactly("c1 submitted incomplete", "c2 submitted");
         assertThat(claimStates(A)).containsExactly("c1 paid");
-        assertThat(claimStates(OFFICE)).containsExactly("c1 paid", "c2 submitted");
+        assertThat(claimStates(OFFICE)).containsExactly("c1 paid", "secret submitted", "c2 submitted");
     }
 
     @Test

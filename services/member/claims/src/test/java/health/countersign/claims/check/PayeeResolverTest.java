@@ -3,8 +3,13 @@ package health.countersign.claims.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import health.countersign.domain.CardId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.store.check.CheckParties;
+import health.countersign.store.content.Content;
+import health.countersign.store.entry.EntryTable;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests who reads a check if the payer does not name both members. */
@@ -24,8 +29,15 @@ class PayeeResolverTest extends CheckTestBase {
     }
 
     @Test
-    void theProviderThatAnOfficeNamesIsThePayee() {
-        bill(OFFICE, "Doe", "C100");
+    void theProviderThatAnOfficeNamesIsThePayeeAlsoAfterItsOwnCorrection() {
+        CardId card = bill(OFFICE, "Doe", "C100");
+        assertThat(resolve(NPI, DOE)).isEqualTo(parties(A, OFFICE));
+
+        EntryTable.EntryVersion billed = hospital.read(session ->
+                new EntryTable(session).current(card, Optional.of("Claim"), "c1").orElseThrow());
+        Content.Entry corrected = new Content.Entry("Claim", "c1", billed.body());
+        consortium.write(
+                A, InMemoryConsortium.change(card, Map.of("Claim/c1", Optional.of(billed.change())), corrected));
 
         assertThat(resolve(NPI, DOE)).isEqualTo(parties(A, OFFICE));
     }
