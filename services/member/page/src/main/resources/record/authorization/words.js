@@ -93,7 +93,7 @@ const en = {
   noCoverage: 'A coverage that is not in the record',
   npi: 'NPI of the provider',
   markUrgent: 'Urgent: the shorter deadline applies',
-  markConfidential: 'Confidential: hide it from other providers and from guardians',
+  markConfidential: 'Confidential: hide it from guardians',
   serviceFields: {
     code: 'Procedure code',
     description: 'Name of the service',
@@ -290,7 +290,7 @@ const de = {
   noCoverage: 'Nicht in der Akte erfasst',
   npi: 'NPI des Leistungserbringers',
   markUrgent: 'Dringend: Es gilt die kürzere Frist',
-  markConfidential: 'Vertraulich: vor anderen Leistungserbringern und Sorgeberechtigten verbergen',
+  markConfidential: 'Vertraulich: vor Sorgeberechtigten verbergen',
   serviceFields: {
     code: 'Leistungscode',
     description: 'Bezeichnung',
