@@ -266,7 +266,7 @@ class BillingOfficePageIT extends X12PayerTestBase {
                 .strip();
         List.of(
                         Map.entry(INSURER, token(INSURER, LocalTokenScopes.ALL)),
-                        Map.entry("hospital-b", token("hospital-b", LocalTokenScopes.ALL)),
+                        Map.entry("hospital-a", token("hospital-a", Set.of("cards:read"))),
                         Map.entry("hospital-a", patientToken),
                         Map.entry(BILLING, token(BILLING, Set.of("cards:read"))))
                 .forEach(user -> {

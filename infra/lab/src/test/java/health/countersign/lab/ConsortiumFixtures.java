@@ -30,8 +30,10 @@ import java.util.stream.Stream;
 
 /** Common steps of tests that run a whole consortium. */
 public final class ConsortiumFixtures {
-    /** The sample insurer, which also has the payer names of the tests' claims. */
+    /** Hospital A and the sample insurer, which also have the names that the tests' claims use. */
     private static final Map<OrganizationId, MemberProfile> PROFILES = Map.of(
+            new OrganizationId("hospital-a"),
+            new MemberProfile(List.of(), List.of(), List.of("A", "Practice"), List.of()),
             new OrganizationId("insurer"),
             new MemberProfile(
                     List.of(),

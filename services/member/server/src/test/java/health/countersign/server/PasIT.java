@@ -165,7 +165,7 @@ class PasIT extends PasTestBase {
     @Test
     void updateNeedsAnOwnRequestThatIsNotDenied() {
         String claim = stored(send(mri("1")));
-        awaitResource("clinic", claim);
+        awaitResource("clinic", "Patient/" + patient);
         decide(claim, decision("A3"));
 
         assertError(422, "prior-unknown", post("clinic", "/fhir/Claim/$submit", update("2", "1")));
@@ -255,7 +255,7 @@ class PasIT extends PasTestBase {
                 .add(collected(json("{resourceType: 'Condition', id: 'd', meta: {security: [{code: 'R'}]}}")));
         String secret = decide(stored(send(request)), decision("A1"));
         String ordinary = stored(send(new JsonObject(mri("2").encode().replace("72148", "E0424"))));
-        awaitResource("clinic", ordinary);
+        awaitResource("clinic", "Patient/" + patient);
         String guardian = consortium.guardianToken(HOSPITAL, "parent", patient);
 
         assertThat(inquire(PAYER, mri("q"))).hasSize(1);
@@ -266,14 +266,14 @@ class PasIT extends PasTestBase {
     }
 
     @Test
-    void excludedProviderLearnsNothingFromAnInquiry() {
-        String response = decide(stored(send(mri("1"))), decision("A1"));
-        until(() -> get("clinic", response).statusCode() == 200);
-        assertThat(inquire("clinic", mri("q"))).hasSize(1);
+    void anotherProviderLearnsNothingFromAnInquiryAndAnExcludedOneNotEvenThePatient() {
+        decide(stored(send(mri("1"))), decision("A1"));
+        awaitResource("clinic", "Patient/" + patient);
+        assertThat(inquire("clinic", mri("q"))).isEmpty();
 
         commit(HOSPITAL, card, exclusion(patient, "clinic"));
 
-        until(() -> get("clinic", response).statusCode() == 404);
+        until(() -> post("clinic", "/fhir/Claim/$inquire", mri("q")).statusCode() == 422);
         assertError(422, "patient-unknown", post("clinic", "/fhir/Claim/$inquire", mri("q")));
     }
 

@@ -60,7 +60,7 @@ class RequestEvidenceIT extends MemberApiTestBase {
         String claim = submitRequest(HOSPITAL, bundle);
         String file = storedFile();
 
-        assertThat(readers(claim)).isEqualTo(MEMBERS);
+        assertThat(readers(claim)).containsExactly(HOSPITAL, OFFICE, INSURER);
         assertThat(readers(claim + EVIDENCE)).containsExactly(HOSPITAL, INSURER);
         assertThat(readers("/fhir/Binary/" + file)).containsExactly(HOSPITAL, INSURER);
         assertThat(List.of(fetchAs(CLINIC, file), fetchAs(OFFICE, file), fetchAs(INSURER, file)))
@@ -93,7 +93,8 @@ class RequestEvidenceIT extends MemberApiTestBase {
                     .doesNotContain("withheld", "content-");
             assertThat(read(member, "/fhir/CoverageEligibilityRequest").getInteger("total"))
                     .isZero();
-            assertThat(section(member, card, "billing")).hasSize(1);
+            assertThat(section(member, card, "billing"))
+                    .hasSize(List.of(HOSPITAL, OFFICE, INSURER).contains(member) ? 1 : 0);
         }
     }
 
@@ -127,8 +128,11 @@ class RequestEvidenceIT extends MemberApiTestBase {
 
         assertThat(readers(secret)).containsExactly(HOSPITAL, OFFICE, INSURER);
         assertThat(readers(secret + EVIDENCE)).containsExactly(OFFICE, INSURER);
-        assertThat(readers(submitRequest(OFFICE, requestBundle("M54.5", note(4)))))
-                .isEqualTo(MEMBERS);
+        String ordinary = submitRequest(OFFICE, requestBundle("M54.5", note(4)));
+        String guardian = consortium.guardianToken(HOSPITAL, "father", patient);
+        assertThat(readers(ordinary)).containsExactly(HOSPITAL, OFFICE, INSURER);
+        expect(404, getWith(guardian, secret));
+        expect(200, getWith(guardian, ordinary));
     }
 
     @Test
@@ -243,7 +247,8 @@ class RequestEvidenceIT extends MemberApiTestBase {
                 {resourceType: 'Claim', id: 'c', identifier: [{system: 'urn:requests', value: ?}], status: 'active',
                  use: 'preauthorization', type: {text: 'professional'}, priority: {coding: [{code: 'normal'}]},
                  patient: ?, created: '2026-03-10', insurer: {identifier: {system: ?, value: 'insurer'}},
-                 provider: {identifier: {system: 'http://hl7.org/fhir/sid/us-npi', value: '1234567893'}},
+                 provider: {display: 'Hospital A',
+                  identifier: {system: 'http://hl7.org/fhir/sid/us-npi', value: '1234567893'}},
                  insurance: [{sequence: 1, focal: true, coverage: {display: 'Gold plan'}}],
                  diagnosis: [{sequence: 1, diagnosisCodeableConcept: ?}],
                  item: [{sequence: 1, productOrService: {coding: [{code: '99214'}]}}]}

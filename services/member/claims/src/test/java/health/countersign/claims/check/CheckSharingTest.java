@@ -81,7 +81,7 @@ class CheckSharingTest extends CheckTestBase {
 
         consortium.write(A, InMemoryConsortium.change(card, InMemoryConsortium.consent("active", CLINIC)));
         exchangeKeys();
-        assertThat(consortium.member(CLINIC).names(card)).contains("Patient/p1");
+        assertThat(consortium.member(CLINIC).names(card)).containsExactlyInAnyOrder("Patient/p1", "Consent/c1");
         assertThat(consortium.member(CLINIC).names(check)).isEmpty();
 
         handOver(card, true, A, B, CLINIC, OFFICE, PAYER);
