@@ -329,7 +329,8 @@ class ChartPageIT extends MemberApiTestBase {
 
     @Test
     void aDeniedClaimHasItsReasonAndAPreauthorizationIsNoBill() throws IOException {
-        openCase("21-denied-claim");
+        // The page belongs to Hospital A, which reads only its own claims.
+        openBundle(readCase("cases/record-page", "21-denied-claim").replace("\"Clinic\"", "\"Hospital A\""));
 
         Locator claims = record.section("Billing", "Claims");
         assertThat(claims.locator("tbody tr"))
