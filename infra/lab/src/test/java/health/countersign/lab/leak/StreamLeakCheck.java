@@ -79,12 +79,14 @@ final class StreamLeakCheck {
     /**
      * Returns whether an organization should be notified of a change. The organization must be a party of the card. It
      * must also be the change's author, be one of the change's reviewers, or have read access to the change's section.
-     * Only the members that have a part in a claim are notified of it.
+     * For a claim, its provider, its office and its payer are notified instead.
      */
     private boolean isNotified(OrganizationId listener, Change change) {
         ConsortiumDocument document = clients.consortium().document();
+        if (change.section().holdsClaims()) {
+            return !new ClaimAudience(document).excludes(listener, change.section());
+        }
         return canaries.isParty(listener, change.parties())
-                && !new ClaimAudience(document).excludes(listener, change.section())
                 && (change.author().equals(listener)
                         || document.reads(listener, change.section())
                         || document.resolve(change.section(), change.parties(), change.author())
