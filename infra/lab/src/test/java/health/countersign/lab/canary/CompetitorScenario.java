@@ -42,16 +42,12 @@ record CompetitorScenario(CanaryPatient patient) implements Scenario {
         JsonObject visit = patient.visit(patient.nextDay());
         put(provider, visit);
         patient.awaitAt(provider, visit);
-        JsonObject claim = claimEntry("Claim", payer)
-                .mergeIn(json(
-                        """
+        JsonObject claim =
+                claimEntry("Claim", payer).mergeIn(json("""
                         {provider: ?, priority: {coding: [{code: 'normal'}]}, total: ?,
                          insurance: [{sequence: 1, focal: true, coverage: {display: 'Gold plan'}}],
                          item: [{sequence: 1, productOrService: {text: 'Office visit'}, encounter: [?]}]}
-                        """,
-                        member(provider),
-                        dollars(200),
-                        reference(visit)));
+                        """, member(provider), dollars(200), reference(visit)));
         write(provider, name + "-claim", claim, provider, office, payer);
         JsonObject response = claimEntry("ClaimResponse", payer)
                 .mergeIn(json(

@@ -107,7 +107,8 @@ public final class OrganizationKeys {
     }
 
     private Optional<byte[]> tryAllKeys(Header header, Bytes ciphertext) {
-        Set<Bytes> keys = new HashSet<>(keys(header.card().value(), header.section().wire()));
+        Set<Bytes> keys =
+                new HashSet<>(keys(header.card().value(), header.section().wire()));
         if (header.relationship().isPresent()) {
             keys.addAll(deriveIndexKeys(header));
         }

@@ -121,7 +121,8 @@ final class ClaimBillingFinder {
             // An office still posts the payments for a claim that its provider has corrected.
             OrganizationId office = resources.versions(claim).stream()
                     .map(ResourceRepository.Content::author)
-                    .filter(author -> !author.equals(provider.get()) && header.get().isInRelationship(author))
+                    .filter(author ->
+                            !author.equals(provider.get()) && header.get().isInRelationship(author))
                     .findFirst()
                     .orElse(content.author());
             return new Billing(provider.filter(this::treatsPatients), office);

@@ -33,8 +33,9 @@ class PayeeResolverTest extends CheckTestBase {
         CardId card = bill(OFFICE, "Doe", "C100");
         assertThat(resolve(NPI, DOE)).isEqualTo(parties(A, OFFICE));
 
-        EntryTable.EntryVersion billed = hospital.read(session ->
-                new EntryTable(session).current(card, Optional.of("Claim"), "c1").orElseThrow());
+        EntryTable.EntryVersion billed = hospital.read(session -> new EntryTable(session)
+                .current(card, Optional.of("Claim"), "c1")
+                .orElseThrow());
         Content.Entry corrected = new Content.Entry("Claim", "c1", billed.body());
         consortium.write(
                 A, InMemoryConsortium.change(card, Map.of("Claim/c1", Optional.of(billed.change())), corrected));
