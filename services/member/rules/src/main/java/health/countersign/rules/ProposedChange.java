@@ -40,6 +40,11 @@ public record ProposedChange(
         citations = List.copyOf(citations);
     }
 
+    /** Returns this change with the context that the rules about prior authorizations need. */
+    public ProposedChange withAuthorization(AuthorizationContext context) {
+        return new ProposedChange(card, section, author, reason, entries, touches, citations, Optional.of(context));
+    }
+
     /**
      * Returns the excerpt of the referenced resource that the author attached to this change, if there is one. An
      * excerpt discloses selected fields to the reviewers, with proof that those fields were committed.

@@ -118,6 +118,15 @@ class AuthorizationReviewTest extends EvidenceTestBase {
     }
 
     @Test
+    void payerDoesNotIssueOneNumberToTwoProviders() {
+        openAndRequest();
+        submitRequest(B, request("q2"));
+        sign(INSURER, decision("q"));
+
+        assertRejected(INSURER, update(INSURER, decision("q2")), "authorization-number-reused");
+    }
+
+    @Test
     void followsAnAuthorizationToALinkedCard() {
         openAndRequest();
         submitRequest(A, request("q2", UPDATES_REQUEST));

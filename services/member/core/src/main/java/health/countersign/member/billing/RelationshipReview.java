@@ -59,6 +59,12 @@ public final class RelationshipReview {
         return change.entries().stream().anyMatch(entry -> ClaimIndex.PAYMENT_TYPES.contains(entry.type()));
     }
 
+    public boolean hasAuthorizationDecision() {
+        return change.entries().stream()
+                .anyMatch(entry -> entry.type().equals("ClaimResponse")
+                        && entry.resource().path("use").asText().equals("preauthorization"));
+    }
+
     /** Returns whether every reader is the provider, the payer or an office of the provider. */
     public boolean hasFitAudience() {
         List<CardEntry> earlier = change.entries().stream()

@@ -19,6 +19,7 @@ import health.countersign.member.billing.CoverageOwnershipCheck;
 import health.countersign.member.billing.LimitedWriterCheck;
 import health.countersign.member.billing.RelationshipReview;
 import health.countersign.member.billing.RequestEvidenceCheck;
+import health.countersign.member.billing.StoredAuthorizationContext;
 import health.countersign.member.card.ContentDecryptionResult.Opened;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.ParsedEntryCache;

@@ -12,6 +12,7 @@ import health.countersign.domain.TouchKey;
 import health.countersign.member.billing.CitationVerifier;
 import health.countersign.member.billing.ConfidentialClaimReview;
 import health.countersign.member.billing.RelationshipReview;
+import health.countersign.member.billing.StoredAuthorizationContext;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.card.StoredCardView;
@@ -21,8 +22,10 @@ import health.countersign.platform.http.Problems;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
+import health.countersign.rules.billing.AuthorizationRules;
 import health.countersign.rules.resource.DisclosedEntryFields;
 import health.countersign.store.engine.SqlSession;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +35,21 @@ import java.util.stream.Stream;
 
 /** Reviews a restricted change before it is signed, as far as its other readers cannot. */
 record OwnChangeReview(
-        LocalMember self, Epoch epoch, SqlSession session, ParsedEntryCache resources, SecurityLabelPolicy labels) {
+        LocalMember self,
+        Epoch epoch,
+        SqlSession session,
+        ParsedEntryCache resources,
+        SecurityLabelPolicy labels,
+        Instant now) {
     /** Throws a {@link ProblemException} if the change must not be signed. */
     void require(Header header, Submission submission, SectionKeySet keys) {
         if (header.relationship().isPresent()) {
             requireInRelationship(header, submission, keys);
         } else if (header.audience().isPresent() && header.section() == Section.MEDICAL) {
-            labels.review(submission.asProposed(self.id(), bases(header, submission, keys), List.of()), view(header));
+            labels.review(
+                    submission.asProposed(self.id(), bases(header, submission, keys), List.of()),
+                    view(header),
+                    _ -> true);
         }
     }
 
@@ -64,12 +75,20 @@ record OwnChangeReview(
             }
         }
         // The rules have accepted a committed entry before, so they must not keep it from becoming confidential.
-        if (needsOwnRules(header, review)
-                && !ConfidentialClaimReview.restrictsCommitted(session, header, submission.entries())) {
+        if (ConfidentialClaimReview.restrictsCommitted(session, header, submission.entries())) {
+            return;
+        }
+        if (needsOwnRules(header, review)) {
             List<DisclosedEntryFields> cited = new CitationVerifier(session)
                     .check(header, submission.citations())
                     .entries();
-            labels.review(submission.asProposed(self.id(), bases, cited), card);
+            labels.review(submission.asProposed(self.id(), bases, cited), card, _ -> true);
+        } else if (review.hasAuthorizationDecision()) {
+            // Only the payer reads the numbers that it has issued to the patient's other providers.
+            labels.review(
+                    change.withAuthorization(new StoredAuthorizationContext(self, session, header, () -> now)),
+                    card,
+                    AuthorizationRules.NUMBER_REUSED::equals);
         }
     }
 

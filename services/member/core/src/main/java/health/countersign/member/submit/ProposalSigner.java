@@ -287,7 +287,7 @@ public record ProposalSigner(
         new SubmissionRestrictionGuard(self, epoch, session, clock.instant()).require(header, submission);
         new LimitedWriterCheck(epoch, self.id()).require(session, header, submission.resources(), keys);
         new RequestEvidenceCheck(epoch, session, header).require(submission.entries(), submission.resources(), keys);
-        new OwnChangeReview(self, epoch, session, resources, labels).require(header, submission, keys);
+        new OwnChangeReview(self, epoch, session, resources, labels, clock.instant()).require(header, submission, keys);
     }
 
     private static String policy(Epoch epoch, Submission submission) {

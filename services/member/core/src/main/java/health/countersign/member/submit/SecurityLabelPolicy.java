@@ -12,6 +12,7 @@ import health.countersign.rules.resource.SecurityLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -64,10 +65,13 @@ public record SecurityLabelPolicy(RuleSet rules) {
     /**
      * Applies the review rules to a restricted change.
      *
-     * @throws ProblemException if a rule refuses the change
+     * @param applies selects the codes of the rules that count
+     * @throws ProblemException if such a rule refuses the change
      */
-    void review(ProposedChange change, ReviewerCardView card) {
-        List<ReviewFinding> refusals = rules.review(change, card).refusals();
+    void review(ProposedChange change, ReviewerCardView card, Predicate<String> applies) {
+        List<ReviewFinding> refusals = rules.review(change, card).refusals().stream()
+                .filter(finding -> applies.test(finding.code()))
+                .toList();
         if (!refusals.isEmpty()) {
             Map<String, String> catalog = rules.catalog();
             String reasons = refusals.stream()

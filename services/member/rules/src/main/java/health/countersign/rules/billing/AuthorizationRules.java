@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * Defects in the content of a decision are remarks, so that no provider can block an unwelcome decision.
  */
 public final class AuthorizationRules {
+    /** The code of {@link #numberIssuedOnce}. */
+    public static final String NUMBER_REUSED = "authorization-number-reused";
+
     private AuthorizationRules() {}
 
     public static ReviewRule timeConfirmed() {
@@ -101,7 +104,7 @@ public final class AuthorizationRules {
     /** Refuses an approval whose number would make a bill refer to two authorizations. */
     public static ReviewRule numberIssuedOnce(DeadlinePolicy policy) {
         return forChange(
-                "authorization-number-reused",
+                NUMBER_REUSED,
                 "The payer has already issued this number for another authorization of the patient.",
                 AuthorizationRules::isNewDecision,
                 review ->

@@ -1,9 +1,7 @@
-package health.countersign.member.reviewer;
+package health.countersign.member.billing;
 
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
-import health.countersign.member.billing.SignedVersion;
-import health.countersign.member.billing.StoredEntryHistory;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.rules.AuthorizationContext;
@@ -18,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Reads the times, authors and payers for one review from the local database, and only when a rule needs them. */
-final class StoredAuthorizationContext implements AuthorizationContext {
+public final class StoredAuthorizationContext implements AuthorizationContext {
     private final LocalMember self;
     private final SqlSession session;
     private final Header reviewed;
@@ -27,7 +25,8 @@ final class StoredAuthorizationContext implements AuthorizationContext {
     private final Map<String, EntryOrigin> origins = new HashMap<>();
     private Instant appended;
 
-    StoredAuthorizationContext(LocalMember self, SqlSession session, Header reviewed, Supplier<Instant> firstAppend) {
+    public StoredAuthorizationContext(
+            LocalMember self, SqlSession session, Header reviewed, Supplier<Instant> firstAppend) {
         this.self = self;
         this.session = session;
         this.reviewed = reviewed;
