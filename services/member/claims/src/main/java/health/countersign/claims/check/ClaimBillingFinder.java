@@ -31,7 +31,7 @@ final class ClaimBillingFinder {
      * The members behind a claim or an earlier check.
      *
      * @param provider the treating organization; empty if the claim of a billing office identifies none
-     * @param office the member that billed
+     * @param office the member that bills
      */
     record Billing(Optional<OrganizationId> provider, OrganizationId office) {}
 
@@ -115,17 +115,10 @@ final class ClaimBillingFinder {
 
     private Billing billing(CurrentResourceVersion claim) {
         ResourceRepository.Content content = resources.content(claim);
-        Optional<Header> header = RestrictedEntryAccess.findHeader(session, content.change());
-        Optional<OrganizationId> provider = header.flatMap(Header::relationship).map(Relationship::provider);
-        if (provider.isPresent()) {
-            // An office still posts the payments for a claim that its provider has corrected.
-            OrganizationId office = resources.versions(claim).stream()
-                    .map(ResourceRepository.Content::author)
-                    .filter(author ->
-                            !author.equals(provider.get()) && header.get().isInRelationship(author))
-                    .findFirst()
-                    .orElse(content.author());
-            return new Billing(provider.filter(this::treatsPatients), office);
+        Optional<Header> header = RestrictedEntryAccess.findHeader(session, content.change())
+                .filter(signed -> signed.relationship().isPresent());
+        if (header.isPresent()) {
+            return inRelationship(header.get());
         }
         if (treatsPatients(content.author())) {
             return new Billing(Optional.of(content.author()), content.author());
@@ -137,6 +130,17 @@ final class ClaimBillingFinder {
                 .distinct()
                 .toList();
         return new Billing(providers.size() == 1 ? Optional.of(providers.get(0)) : Optional.empty(), content.author());
+    }
+
+    /** The provider's only office posts the payments, even if the provider has written the claim itself. */
+    private Billing inRelationship(Header claim) {
+        Relationship relationship = claim.relationship().orElseThrow();
+        List<OrganizationId> offices = claim.audience().orElseThrow().members().stream()
+                .filter(member -> !relationship.sides().contains(member))
+                .toList();
+        return new Billing(
+                Optional.of(relationship.provider()).filter(this::treatsPatients),
+                offices.size() == 1 ? offices.getFirst() : claim.author());
     }
 
     boolean treatsPatients(OrganizationId member) {

@@ -73,11 +73,13 @@ final class PayeeResolver {
         return agree(named)
                 .filter(parties -> !hasOtherLines
                         || earlier.isEmpty()
-                        || earlier.stream()
-                                .anyMatch(before -> parties.isPayeeSide(before.office())
-                                        || before.provider()
-                                                .filter(parties::isPayeeSide)
-                                                .isPresent()));
+                        || earlier.stream().anyMatch(before -> hasSamePayee(parties, before)));
+    }
+
+    /** Sharing a billing office does not entitle a provider to the checks of that office's other clients. */
+    private static boolean hasSamePayee(CheckParties parties, Billing before) {
+        return parties.payee().equals(before.office())
+                || parties.isPayeeSide(before.provider().orElse(before.office()));
     }
 
     /** Adds the second member to the one that the payer has named, if the evidence about that member agrees on it. */

@@ -3,13 +3,8 @@ package health.countersign.claims.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import health.countersign.domain.CardId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.store.check.CheckParties;
-import health.countersign.store.content.Content;
-import health.countersign.store.entry.EntryTable;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests who reads a check if the payer does not name both members. */
@@ -20,6 +15,7 @@ class PayeeResolverTest extends CheckTestBase {
 
     @Test
     void theClaimsOfACheckDecideBeforeItsHistory() {
+        consortium.useRelationships(false);
         bill(A, "Doe", "C100");
         bill(OFFICE, "Roe", "C200");
 
@@ -29,22 +25,25 @@ class PayeeResolverTest extends CheckTestBase {
     }
 
     @Test
-    void theProviderThatAnOfficeNamesIsThePayeeAlsoAfterItsOwnCorrection() {
-        CardId card = bill(OFFICE, "Doe", "C100");
-        assertThat(resolve(NPI, DOE)).isEqualTo(parties(A, OFFICE));
-
-        EntryTable.EntryVersion billed = hospital.read(session -> new EntryTable(session)
-                .current(card, Optional.of("Claim"), "c1")
-                .orElseThrow());
-        Content.Entry corrected = new Content.Entry("Claim", "c1", billed.body());
-        consortium.write(
-                A, InMemoryConsortium.change(card, Map.of("Claim/c1", Optional.of(billed.change())), corrected));
+    void theProviderAndItsOfficeGetTheCheckWhicheverOfThemHasBilled() {
+        bill(OFFICE, "Doe", "C100");
+        bill(A, "Roe", "C200");
 
         assertThat(resolve(NPI, DOE)).isEqualTo(parties(A, OFFICE));
+        assertThat(resolve(NPI, claimLine("C200", "ROE", "ANN", ""))).isEqualTo(parties(A, OFFICE));
+    }
+
+    @Test
+    void checkForTheClaimsOfTwoProvidersGoesOnlyToTheirCommonOffice() {
+        bill(A, "Doe", "C100");
+        bill(B, "Roe", "C200");
+
+        assertThat(resolve(NPI, DOE, claimLine("C200", "ROE", "ANN", ""))).isEqualTo(parties(OFFICE, OFFICE));
     }
 
     @Test
     void refusesACheckForTheClaimsOfTwoProviders() {
+        consortium.useRelationships(false);
         bill(A, "Doe", "C100");
         bill(B, "Roe", "C200");
 
@@ -58,7 +57,7 @@ class PayeeResolverTest extends CheckTestBase {
         bill(B, "Doe", "C100");
 
         assertUnknown(NPI, DOE, PAPER);
-        assertThat(resolve(NPI, DOE)).isEqualTo(parties(B, B));
+        assertThat(resolve(NPI, DOE)).isEqualTo(parties(B, OFFICE));
         assertThat(resolve(NPI, claimLine("C100", "POE", "ED", ""))).isEqualTo(parties(A, OFFICE));
     }
 
