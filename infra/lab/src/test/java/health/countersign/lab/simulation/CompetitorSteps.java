@@ -18,7 +18,7 @@ record CompetitorSteps(Books books, ConsortiumDriver driver) {
     /** A practice writes claims of its own, so its attempt fails because the id belongs to another entry. */
     private void tryToVoid(Claim claim) {
         Resource voided = Resource.of(driver.readClaim(claim)).canceled();
-        assertRefused(claim, _ -> voided, "forbidden", "base-missing");
+        assertRefused(claim, _ -> voided, "forbidden");
     }
 
     /** Only its claim leads a patient's payment to a card, and a competitor cannot read that claim. */

@@ -20,6 +20,7 @@ import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.billing.UniquenessKeyBuilder;
 import health.countersign.rules.resource.ResourceSectionTable;
@@ -29,6 +30,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
 import health.countersign.store.proposal.TouchVersionTable;
@@ -272,8 +274,22 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
                 .flatMap(Optional::stream)
                 .filter(version -> !version.author().equals(self.id()))
                 .toList();
+        unseen.forEach(this::requireOwnRelationship);
         if (!unseen.isEmpty()) {
             throw baseMissing(unseen).exception();
+        }
+    }
+
+    /** An entry of another relationship cannot be updated, so the error names neither its author nor its version. */
+    private void requireOwnRelationship(Version version) {
+        if (RestrictedEntryAccess.findHeader(session, version.change())
+                .filter(header -> header.relationship().isPresent() && header.isWithheldFrom(self.id()))
+                .filter(_ ->
+                        new RestrictedChangeTable(session).key(version.change()).isEmpty())
+                .isPresent()) {
+            throw Problems.forbidden(
+                    "Entry %d has the type and id of an entry of another provider or payer.".formatted(version.index())
+                            + " To add a new entry, use a different id.");
         }
     }
 

@@ -52,6 +52,7 @@ class RelationshipTest extends NetworkTestBase {
 
         assertProblem(403, "forbidden", () -> sign(RIVAL, claim("c2", ACTIVE, TO_PLAN)));
         assertProblem(403, "forbidden", () -> sign(CLINIC, claim("c2", ACTIVE, TO_PLAN)));
+        assertProblem(403, "forbidden", () -> sign(RIVAL, claimBy(B, "c1", ACTIVE, TO_PLAN)));
         Submission voiding = InMemoryConsortium.change(
                 card,
                 Map.of("Claim/c1", Optional.of(ledger.getLast().proposal().id())),
