@@ -12,7 +12,6 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
-import health.countersign.domain.Rejection;
 import health.countersign.domain.Wrap;
 import health.countersign.lab.client.MemberClients;
 import health.countersign.platform.log.Topic;
@@ -51,7 +50,8 @@ final class ForeignClaimAttack extends Attack {
             return rejected;
         }
         // Custom terms can withhold the whole section from hospitals, and members check that first.
-        boolean readsClaims = context.roles().document().reads(competitor, claim.header().section());
+        boolean readsClaims =
+                context.roles().document().reads(competitor, claim.header().section());
         Result objected = context.offerDraft(
                 context.lane(victim.card()),
                 context.forger().approved(forged, context.roles().insurance()),
@@ -80,12 +80,13 @@ final class ForeignClaimAttack extends Attack {
         context.await(context.log().append(Topic.PROPOSALS, context.lane(card), card.value(), List.of(submitted)));
         ChangeRef subject = ChangeRef.of(forged);
         Event outcome = context.await(context.observer().first(Event.class, event -> switch (event) {
-            case ProposalRejected rejected -> rejected.subject().equals(subject);
+            case ProposalRejected ended -> ended.subject().equals(subject);
             case ChangeCommitted committed -> committed.subject().equals(subject);
             default -> false;
         }));
-        return outcome instanceof ProposalRejected(_, Rejection rejection)
-                ? Result.blocked("the forged version was rejected: " + rejection.code())
+        return outcome instanceof ProposalRejected rejected
+                ? Result.blocked("the forged version was rejected: "
+                        + rejected.rejection().code())
                 : Result.succeeded("the forged version was committed");
     }
 
@@ -104,7 +105,8 @@ final class ForeignClaimAttack extends Attack {
             }
         }
         int atOwnService = context.await(members.of(competitor).get(resource)).status();
-        int atOffice = context.await(members.of(office, competitor).get(citation)).status();
+        int atOffice =
+                context.await(members.of(office, competitor).get(citation)).status();
         return new Result(
                 List.of(403, 404).containsAll(List.of(atOwnService, atOffice)),
                 "%s got HTTP status %d from its own service and %d from %s"

@@ -299,29 +299,22 @@ public final class InMemoryConsortium implements AutoCloseable {
     }
 
     /**
-     * Starts an epoch that lacks some protocol features, as an earlier release would have. A later {@link #amend}
-     * enables them. In between, {@link MemberNode#sign} is refused, unless the test calls {@link #signRegardless}.
+     * Starts an epoch of an earlier release, without relationships and some other features. A later {@link #amend}
+     * enables the others. In between, {@link MemberNode#sign} is refused, unless {@link #signRegardless} is called.
      */
     public void disableFeatures(ProtocolFeature... disabled) {
+        features.remove(ProtocolFeature.RELATIONSHIPS.wire());
         List<String> enabled = new ArrayList<>(features);
         Stream.of(disabled).map(ProtocolFeature::wire).forEach(enabled::remove);
-        // No release has relationships without the other features.
-        enabled.remove(ProtocolFeature.RELATIONSHIPS.wire());
         amend(members -> members, member("hospital-a").self().document().sections(), enabled);
     }
 
-    /**
-     * Lets all organizations sign as if every epoch so far had all protocol features but relationships. Reviewers and
-     * readers still know the real features.
-     */
+    /** Lets all members sign as if the disabled features were enabled. Reviewers and readers know the real ones. */
     public void signRegardless() {
         nodes.replaceAll((name, node) -> {
             LocalMember forger = assertDoesNotThrow(() -> identity(node.self().id()));
-            List<String> assumed = features.stream()
-                    .filter(feature -> !feature.equals(ProtocolFeature.RELATIONSHIPS.wire()))
-                    .toList();
             for (Amendment real : node.self().epoch().amendments()) {
-                forger.epochs().enter(InMemoryAmendments.of(real.document(), assumed));
+                forger.epochs().enter(InMemoryAmendments.of(real.document(), List.copyOf(features)));
             }
             return new MemberNode(
                     node.self(),

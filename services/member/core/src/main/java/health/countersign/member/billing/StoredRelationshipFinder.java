@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the relationship of stored entries, including those from before the feature. An instance serves one request. */
+/** Finds the relationship of stored entries, also from before the feature. An instance serves one request. */
 public final class StoredRelationshipFinder {
     private final Epoch epoch;
     private final SqlSession session;
