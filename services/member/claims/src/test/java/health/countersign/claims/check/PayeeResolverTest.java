@@ -58,7 +58,7 @@ class PayeeResolverTest extends CheckTestBase {
 
         assertUnknown(NPI, DOE, PAPER);
         assertThat(resolve(NPI, DOE)).isEqualTo(parties(B, OFFICE));
-        assertThat(resolve(NPI, claimLine("C100", "POE", "ED", ""))).isEqualTo(parties(A, OFFICE));
+        assertThat(resolve(NPI, claimLine("C100", "POE", "ED", ""))).isEqualTo(parties(OFFICE, OFFICE));
     }
 
     @Test

@@ -70,7 +70,8 @@ public record VersionHistoryReader(SqlSession session) {
     /**
      * The version with which an entry was created.
      *
-     * @param position an undecided version follows all committed ones, in the order of its arrival
+     * @param position an undecided version follows all committed ones, in the order of its arrival. This organization's
+     *     versions that have not reached Kafka come last.
      * @param arrival the first Kafka append time. If that is unknown, it is the entry's modification time.
      */
     public record FirstVersion(ChangeId change, LedgerPosition position, Instant arrival) {}
@@ -82,18 +83,23 @@ public record VersionHistoryReader(SqlSession session) {
                         "SELECT p.change_id, e.ord, c.height, c.lane, c.seq, c.place AS change_place,"
                                 + " e.place AS entry_place,"
                                 + " c.change_id AS committed,"
+                                + " CASE WHEN p.state = 'submitted' THEN 1 ELSE 0 END AS unsent,"
                                 + " COALESCE(NULLIF(p.first_appended, 0), NULLIF(p.appended, 0),"
                                 + " (SELECT MAX(r.changed) FROM current_entries n JOIN resources r ON r.ord = n.ord"
                                 + " WHERE n.card = e.card AND n.type = e.type AND n.id = e.id))"
                                 + " AS arrival FROM entries e"
                                 + " JOIN proposals p ON p.ord = e.ord LEFT JOIN changes c ON c.change_id = p.change_id"
                                 + " WHERE e.card = ? AND e.id = ? AND e.type = ?"
-                                + " AND (c.change_id IS NOT NULL OR p.state IN ('pending', 'endorsed'))",
+                                + " AND (c.change_id IS NOT NULL OR p.state IN ('submitted', 'pending', 'endorsed'))",
                         row -> new FirstVersion(
                                 new ChangeId(row.getString("change_id")),
                                 row.getString("committed") == null
                                         ? new LedgerPosition(
-                                                Long.MAX_VALUE, 0, row.getLong("ord"), 0, row.getInt("entry_place"))
+                                                Long.MAX_VALUE,
+                                                row.getInt("unsent"),
+                                                row.getLong("ord"),
+                                                0,
+                                                row.getInt("entry_place"))
                                         : position(row),
                                 Instant.ofEpochMilli(row.getLong("arrival"))),
                         card.value(),
