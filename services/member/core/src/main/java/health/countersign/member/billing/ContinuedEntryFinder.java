@@ -34,7 +34,12 @@ public final class ContinuedEntryFinder {
 
     /** Returns whether entries of a type are responses or payments, as opposed to bills and requests. */
     public static boolean isResult(String type) {
-        return isResponse(type) || ClaimIndex.PAYMENT_TYPES.contains(type);
+        return isResponse(type) || isPayment(type);
+    }
+
+    /** Returns whether entries of a type record money, or an action of the billing office. */
+    public static boolean isPayment(String type) {
+        return ClaimIndex.PAYMENT_TYPES.contains(type);
     }
 
     /**

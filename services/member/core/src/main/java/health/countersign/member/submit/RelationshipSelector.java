@@ -1,6 +1,5 @@
 package health.countersign.member.submit;
 
-import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
@@ -139,7 +138,7 @@ final class RelationshipSelector {
 
     private Relationship relationshipOf(CardEntry entry) {
         Optional<CardEntry> stored = context.card().find(FhirReference.of(entry.name()));
-        if (stored.isEmpty() && ClaimIndex.PAYMENT_TYPES.contains(entry.type())) {
+        if (stored.isEmpty() && ContinuedEntryFinder.isPayment(entry.type())) {
             requireKnownPayer(entry);
         }
         List<Relationship> inherited = continued.of(entry, stored).stream()
