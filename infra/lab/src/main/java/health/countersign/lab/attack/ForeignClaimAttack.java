@@ -90,7 +90,7 @@ final class ForeignClaimAttack extends Attack {
                 : Result.succeeded("the forged version was committed");
     }
 
-    /** Sends each request as the billing office too, because a request that fails for everyone proves nothing. */
+    /** Also sends each request as the billing office, to confirm that the request succeeds for a reader. */
     private static Result read(AttackToolkit context, OrganizationId competitor) throws TimeoutException {
         TargetCard victim = context.victim();
         MemberClients members = context.clients().members();

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * The steps in which two users act at once. Exactly one of them must succeed, and the books record that user's claim
- * or receipt. Both users change the balances by the same amount, so a seed repeats its run whoever wins.
+ * or receipt. Both users change the balances by the same amount, so the result does not depend on the winner.
  */
 record ConcurrentSteps(Books books, RandomChoices choices, ConsortiumDriver driver) {
 
