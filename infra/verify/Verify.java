@@ -1281,11 +1281,12 @@ public final class Verify {
             tree = object(given);
             Map<String, Object> rest = new HashMap<>(tree);
             rest.remove("partners");
+            boolean hasSharing = rest.remove("sharing", "treatment") || rest.remove("sharing", "consent");
             if (rest.remove("forms") != null && rest.containsKey("profiles")) {
                 require(!object(rest.remove("profiles")).isEmpty(), "at least one profile");
             }
             fields(rest, "v", "version", "previous", "lanes", "organizations", "sections", "seal", "ledger");
-            long format = Math.max(tree.containsKey("partners") ? 2 : 1, tree.containsKey("forms") ? 3 : 1);
+            long format = hasSharing ? 4 : tree.containsKey("forms") ? 3 : tree.containsKey("partners") ? 2 : 1;
             require(Long.valueOf(format).equals(tree.get("v")), "a document with v = " + format);
             version = version(tree.get("version"));
             require(
@@ -1299,6 +1300,9 @@ public final class Verify {
             require(lanes >= 1 && lanes <= 256, "1 to 256 lanes");
             readMembers(list(tree.get("organizations")));
             features = tree.containsKey("forms") ? foundingFeatures(list(tree.get("forms"))) : List.of();
+            require(
+                    !hasSharing || tree.get("previous") != null || features.contains("admission"),
+                    "the protocol feature 'admission' with a sharing term");
             if (tree.containsKey("partners")) {
                 requirePartners(object(tree.get("partners")));
             }
@@ -1471,6 +1475,7 @@ public final class Verify {
             List<?> signatures,
             byte[] signed) {
         static final Set<String> KNOWN_FEATURES = Set.of(
+                "admission",
                 "attachments",
                 "authorization",
                 "checks",
@@ -1580,6 +1585,9 @@ public final class Verify {
             require(
                     !hidesWithheld || before.features().contains("restrictions"),
                     "the protocol feature 'restrictions' before withheld entries are hidden");
+            require(
+                    !document.tree.containsKey("sharing") || before.features().contains("admission"),
+                    "the protocol feature 'admission' before a sharing term is set");
         }
 
         private boolean isUnchanged(Document old, String field) {
@@ -2644,9 +2652,15 @@ public final class Verify {
             long later = VERSION_2_FIELDS.stream().filter(header::containsKey).count();
             boolean restricts = VERSION_3_FIELDS.stream().anyMatch(header::containsKey);
             long version = header.containsKey("relationship") ? 4 : restricts ? 3 : later > 0 ? 2 : 1;
-            require(number(header.get("v")) == version, "a header version that matches its fields");
+            boolean rescues = header.containsKey("handover")
+                    && object(header.get("handover")).containsKey("substitute");
+            require(number(header.get("v")) == (rescues ? 5 : version), "a header version that matches its fields");
             if (header.containsKey("handover")) {
-                Map<String, Object> handover = fields(header.get("handover"), "parties", "history");
+                Map<String, Object> handover = new HashMap<>(object(header.get("handover")));
+                if (rescues) {
+                    name(handover.remove("substitute"), "a valid organization id");
+                }
+                fields(handover, "parties", "history");
                 require(
                         !names(handover.get("parties"), "a valid organization id")
                                 .isEmpty(),
@@ -2803,6 +2817,25 @@ public final class Verify {
             return header.containsKey("handover");
         }
 
+        /** Returns the member that this change adds to the card in a rescue, or null. */
+        private String substitute() {
+            return handsOver() ? (String) object(header.get("handover")).get("substitute") : null;
+        }
+
+        /** A rescue adds one writer of the identity section to a patient's card, and removes no current member. */
+        private boolean isRescue(Epoch epoch) {
+            List<?> next = list(object(header.get("handover")).get("parties"));
+            return epoch.features().contains("admission")
+                    && !card().matches("(0{8}|f{8})-.{4}-8.*")
+                    && epoch.document.writes(substitute(), "identity")
+                    && epoch.document.members.keySet().stream()
+                            .allMatch(id -> !includes(id, epoch) || next.contains(id))
+                    && next.stream()
+                            .filter(id -> !includes(string(id), epoch))
+                            .toList()
+                            .equals(List.of(substitute()));
+        }
+
         List<?> group() {
             return list(header.getOrDefault("group", List.of()));
         }
@@ -2874,7 +2907,8 @@ public final class Verify {
             }
             boolean mayHandOver = epoch.features().contains("handover")
                     && section().equals("identity")
-                    && touches.get(touchKey(card(), "card")) != null;
+                    && touches.get(touchKey(card(), "card")) != null
+                    && (substitute() == null || isRescue(epoch));
             if (handsOver() && !mayHandOver) {
                 return "parties";
             }
@@ -2953,7 +2987,9 @@ public final class Verify {
 
         private boolean mayRespond(String organization, Epoch epoch) {
             if (!hasRelationship()) {
-                return includes(organization, epoch) || listsAsOtherHolder(organization);
+                return includes(organization, epoch)
+                        || listsAsOtherHolder(organization)
+                        || organization.equals(substitute());
             }
             boolean isAuthorAlone = otherSides(epoch).isEmpty() && otherReaders(epoch).isEmpty();
             return sides().contains(organization)
@@ -3094,16 +3130,18 @@ public final class Verify {
          *
          * <ul>
          *   <li>Its signature is valid.
-         *   <li>Its signer is a party of the card or, for an erasure, is listed as holding the data. For a change
-         *       with a relationship, it is the provider, the payer or in the audience, unless the author is alone.
+         *   <li>Its signer is a party of the card, the substitute of a rescue or, for an erasure, is listed as
+         *       holding the data. For a change with a relationship,
+         *       it is the provider, the payer or in the audience, unless the author is alone.
          *   <li>Its signer is not the change's author.
          *   <li>An approval states what was reviewed: {@code content} if the signer can read the change, and otherwise
          *       {@code header}. Only its audience can read a restricted change.
          * </ul>
          */
         private boolean isValid(ReviewResponse response, Epoch epoch) {
-            boolean inAudience =
-                    audience() == null || list(audience().get("members")).contains(response.organization);
+            boolean inAudience = audience() == null
+                    ? !response.organization.equals(substitute())
+                    : list(audience().get("members")).contains(response.organization);
             String basis = inAudience && epoch.document.reads(response.organization, section()) ? "content" : "header";
             return (response.basis == null || response.basis.equals(basis))
                     && mayRespond(response.organization, epoch)
@@ -3124,7 +3162,7 @@ public final class Verify {
                 return !holders.isEmpty() && approving.containsAll(holders);
             }
             List<Member> parties = epoch.document.members.values().stream()
-                    .filter(each -> includes(each.id, epoch))
+                    .filter(each -> includes(each.id, epoch) || each.id.equals(substitute()))
                     .toList();
             try {
                 return epoch.document

@@ -4,7 +4,7 @@ import { base58, canonical, digest, isAscending, isSigned, sha256Hex, statement 
 import { RelationshipRules } from './relationship.js';
 
 const KNOWN_FORMS = [
-  'attachments', 'authorization', 'checks', 'compression', 'confidential-claims', 'consent', 'directory', 'erasure',
+  'admission', 'attachments', 'authorization', 'checks', 'compression', 'confidential-claims', 'consent', 'directory', 'erasure',
   'groups', 'handover', 'large-claims', 'numbers', 'relationships', 'relocation', 'restrictions', 'roles',
 ];
 
@@ -69,7 +69,7 @@ export class Agreement {
   static async of(file, amendments) {
     const { document, signatures, lanes, annexSignatures, ledger } = file;
     const { forms = [] } = document;
-    if (!isDocument(document) || !areKnown(forms)) throw new Error('The consortium file has a form that this page does not know');
+    if (!isDocument(document) || !areKnown(forms) || (document.sharing && !forms.includes('admission'))) throw new Error('The consortium file has a form that this page does not know');
     const fingerprint = digest('consortium', document);
     const annex = { v: ledger ? 2 : 1, document: fingerprint, lanes, ...(ledger ? { ledger } : {}) };
     for (const [given, signed] of [[signatures, statement('consortium', document)], [annexSignatures, statement('annex', annex)]]) {
@@ -161,9 +161,21 @@ export class Agreement {
     return this.forms.includes('handover') && section === 'identity' && touches.some(([touched, base]) => touched === key && base !== null);
   }
 
+  /**
+   * A rescue adds one writer of the identity section to a patient's card, and removes no current member.
+   *
+   * @param {{card: string, parties: string[] | null, handover: {parties: string[], substitute: string}}} header
+   */
+  #isRescue({ card, parties, handover: { parties: next, substitute } }) {
+    return this.forms.includes('admission') && !/^(0{8}|f{8})-.{4}-8/.test(card) && this.#has(substitute, this.document.sections.identity.writers)
+      && [...this.members.keys()].every((id) => !this.names(parties, id) || next.includes(id))
+      && canonical(next.filter((id) => !this.names(parties, id))) === canonical([substitute]);
+  }
+
   #hasAgreedForm(header) {
     const { handover, readers, group, erasure, section } = header;
-    return (!handover || this.#mayHandOver(header)) && (!readers || this.forms.includes('consent')) && (!group || this.forms.includes('groups'))
+    return (!handover || (this.#mayHandOver(header) && (handover.substitute === undefined || this.#isRescue(header))))
+      && (!readers || this.forms.includes('consent')) && (!group || this.forms.includes('groups'))
       && (!erasure || (this.forms.includes('erasure') && erasure.card === (section === 'identity'))) && this.#hasValidVersion3Fields(header)
       && this.relationships.hasValidForm(header);
   }
@@ -171,6 +183,7 @@ export class Agreement {
   /** @param {any} header */
   #hasValidVersion3Fields(header) {
     const { v, audience, restrictions, erasure, relationship } = header;
+    if (v === 5) return audience === undefined && restrictions === undefined && this.forms.includes('restrictions');
     if (audience === undefined && restrictions === undefined) return v < 3;
     return v === (relationship ? 4 : 3) && this.forms.includes('restrictions') && !erasure
       && (!isConfidentialClaim(header) || this.forms.includes('confidential-claims'))
@@ -191,9 +204,10 @@ export class Agreement {
   /** Whether the author of a change signed it and may write it, who approved it, and whether they are enough. */
   async judge(id, { header, signature, approvals, refusals }) {
     const terms = this.document.sections[header.section];
-    const parties = [...this.members.values()].filter((each) => this.names(header.parties, each.id));
+    const substitute = header.handover?.substitute;
+    const parties = [...this.members.values()].filter((each) => this.names(header.parties, each.id) || each.id === substitute);
     const isParty = (organization) => parties.some((each) => each.id === organization);
-    const mayWrite = header.relationship ? this.relationships.mayWrite(header) : isParty(header.author) && this.#mayWrite(header);
+    const mayWrite = header.relationship ? this.relationships.mayWrite(header) : isParty(header.author) && header.author !== substitute && this.#mayWrite(header);
     const author = mayWrite && await this.#signs(header.author, signature, 'proposal', header);
     const heard = new Set([header.author]);
     const answers = async (organization, by, kind, said) => {
@@ -206,7 +220,7 @@ export class Agreement {
     const approved = [];
     let honest = this.at(header.consortium) !== undefined && header.policy === terms.policy && this.#hasAgreedForm(header);
     for (const [organization, basis, remarks, by] of approvals) {
-      const inAudience = header.audience?.members.includes(organization) ?? true;
+      const inAudience = header.audience?.members.includes(organization) ?? organization !== substitute;
       const fits = basis === (inAudience && this.#has(organization, terms.readers) ? 'content' : 'header');
       if (fits && await answers(organization, by, 'approval', { basis, remarks })) approved.push(organization);
       else honest = false;

@@ -9,9 +9,10 @@ const unsigned = ({ signatures, ...rest }) => rest;
 /** What names an amendment, whoever has signed it. */
 export const fingerprintOf = (amendment) => digest('amendment', unsigned(amendment));
 
-/** Whether a document's fields match its `v`. Format 2 has partners, who are other members. Format 3 has the founders' protocol features. */
-export function isDocument({ v, version, organizations, partners, forms, profiles }) {
-  if (v !== Math.max(1, partners === undefined ? 0 : 2, forms === undefined ? 0 : 3)) return false;
+/** Whether a document's fields match its `v`. Format 2 has partners, who are other members. Format 3 has the founders' protocol features, and format 4 a sharing term. */
+export function isDocument({ v, version, organizations, partners, forms, profiles, sharing }) {
+  if (v !== Math.max(1, partners === undefined ? 0 : 2, forms === undefined ? 0 : 3, sharing === undefined ? 0 : 4)) return false;
+  if (![undefined, 'treatment', 'consent'].includes(sharing)) return false;
   if (forms !== undefined && !(version[1] === 1 && Array.isArray(forms) && forms.length > 0 && isAscending(forms))) return false;
   if (profiles !== undefined && (forms === undefined || Object.keys(profiles ?? {}).length === 0)) return false;
   if (partners === undefined) return true;
@@ -28,6 +29,7 @@ function follows(before, { document, ledger, forms }) {
   return same(document.version, [old.version[0], old.version[1] + 1]) && document.previous === digest('consortium', old)
     && document.lanes === old.lanes && document.ledger === old.ledger && !ledger === !before.ledger
     && (ledger?.chain === before.ledger?.chain || before.forms.includes('relocation'))
+    && (document.sharing === undefined || before.forms.includes('admission'))
     && before.forms.every((form) => forms.includes(form));
 }
 

@@ -17,6 +17,8 @@ import { words } from './words.js';
  * @property {string[]} reasons
  * @property {Patient[]} patients
  * @property {string[]} [linkedBy]
+ * @property {string} [provider] the creator of the second card, if this organization does not have its Patient
+ * @property {boolean} [needsConsent]
  */
 
 /** @type {(patient: Patient, system: string) => string[]} */
@@ -46,13 +48,13 @@ const FIELDS = [
 export function compare(patients) {
   return FIELDS.map(([label, read]) => {
     const values = patients.map((patient) => [...new Set(read(patient ?? {}).filter(Boolean))].join('; '));
-    return { label, values, differs: values.every(Boolean) && values[0] !== values[1] };
+    return { label, values, differs: values.every(Boolean) && new Set(values).size > 1 };
   }).filter((row) => row.values.some(Boolean));
 }
 
 /** @param {Pair} pair */
 function comparisonTable(pair) {
-  const heads = pair.cards.map((card, index) => el('th', { scope: 'col' }, link(words.recordNumber(index + 1), `?card=${card}`)));
+  const heads = pair.cards.slice(0, pair.patients.length).map((card, index) => el('th', { scope: 'col' }, link(words.recordNumber(index + 1), `?card=${card}`)));
   const rows = compare(pair.patients).map(({ label, values, differs }) => el('tr', {},
     el('th', { scope: 'row' }, label, differs && el('small', {}, words.differs)),
     values.map((value) => el('td', {}, differs ? el('strong', {}, value) : value || '–'))));
@@ -67,11 +69,11 @@ function comparisonTable(pair) {
  */
 function decisionButtons(view, pair) {
   const status = el('div', {});
-  const choices = [['same', words.decideSame], ['different', words.decideDifferent]];
+  const choices = [['same', pair.needsConsent ? words.decideSameWithConsent : words.decideSame], ['different', words.decideDifferent]];
   /** @type {HTMLButtonElement[]} */
   const buttons = choices.map(([decision, label], index) => button(label, async () => {
     buttons.forEach((each) => { each.disabled = true; });
-    const outcome = await decide(view, pair.cards, decision, status);
+    const outcome = await decide(view, pair.cards, decision, status, pair.needsConsent);
     buttons.forEach((each, other) => { each.disabled = outcome !== 'failed' && other === index; });
   }));
   return [el('p', { class: 'buttons' }, buttons), status];
@@ -84,6 +86,7 @@ function decisionButtons(view, pair) {
 export function pairItem(view, pair) {
   return el('li', { class: 'pair' }, el('h2', {}, words.pairKinds[pair.kind]),
     pair.linkedBy?.length ? quiet(words.linkedBy(view.consortium.names(pair.linkedBy))) : null,
+    pair.provider ? el('p', {}, words.recordAt(view.consortium.name(pair.provider))) : null,
     comparisonTable(pair), el('p', { class: 'quiet', lang: 'en' }, pair.reasons.join(' ')), decisionButtons(view, pair));
 }
 

@@ -9,16 +9,17 @@ import { words } from './words.js';
  * Sends a decision about two cards, and shows in `place` what became of it.
  *
  * @param decision 'same' or 'different'
+ * @param {boolean} [consent] whether the user attests the patient's consent to an admission
  * @return 'committed', 'waiting' or 'failed'
  */
-export async function decide({ server, consortium }, cards, decision, place) {
+export async function decide({ server, consortium }, cards, decision, place, consent) {
   const fail = (...why) => {
     place.replaceChildren(el('div', { class: 'alarm', role: 'alert' }, el('p', {}, words.decisionFailed), why));
     return 'failed';
   };
   place.replaceChildren(el('p', { role: 'status' }, words.saving));
   try {
-    const { changes } = await server.ask('/v1/possible-duplicates/decisions', { method: 'POST', body: { cards, decision } });
+    const { changes } = await server.ask('/v1/possible-duplicates/decisions', { method: 'POST', body: { cards, decision, consent } });
     const places = changes.map(() => el('div', { class: 'outcome' }));
     place.replaceChildren(...places.length ? places : [el('p', { role: 'status' }, words.saved)]);
     const outcomes = await Promise.all(changes.map((change, index) => new Promise((resolve) => {

@@ -9,7 +9,7 @@ import { words } from './words.js';
 /** @typedef {import('./record.js').Record} PatientRecord */
 
 /** The causes for which a service shows only its own organization's entries and claims. */
-const LOCK_FLAGS = ['excluded', 'opted-out', 'emergency-ended'];
+const LOCK_FLAGS = ['excluded', 'opted-out', 'emergency-ended', 'admission-revoked'];
 
 /** Flags that have their own notice on the record. */
 export const PRIVACY_FLAGS = [...LOCK_FLAGS, 'sharing-paused', 'entries-withheld', 'scope-limited'];

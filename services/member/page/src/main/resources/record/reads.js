@@ -17,20 +17,21 @@ function purpose(text) {
   return [words.purposes[code] ?? code, ...reason].join(': ');
 }
 
-const isSearch = ({ action }) => action === 'emergency-search';
+/** The words for the reads that are not of the record itself. */
+const KINDS = { 'emergency-search': words.searched, 'treatment-search': words.searched, admission: words.admitted };
 
 /** One row for each person and purpose, the latest first. */
 export function readers(reads) {
   const rows = new Map();
   for (const each of reads) {
-    const key = JSON.stringify([each.organization, each.subject, each.actor, each.reason, isSearch(each)]);
+    const key = JSON.stringify([each.organization, each.subject, each.actor, each.reason, each.action in KINDS && each.action]);
     const row = rows.get(key) ?? { ...each, times: 0 };
     rows.set(key, { ...row, times: row.times + 1, at: Math.max(row.at, each.at) });
   }
   return [...rows.values()].sort((one, other) => other.at - one.at);
 }
 
-const isRead = ({ action }) => ['read', 'emergency', 'emergency-search'].includes(action);
+const isRead = ({ action }) => ['read', 'emergency', ...Object.keys(KINDS)].includes(action);
 const isLogRequest = ({ action }) => action === 'log-request';
 const isWrite = (entry) => !isRead(entry) && !isLogRequest(entry);
 
@@ -38,7 +39,7 @@ const isWrite = (entry) => !isRead(entry) && !isLogRequest(entry);
 const marked = (who, { actor }) => (words.actors[actor] ? `${who} (${words.actors[actor]})` : who);
 
 const readersTable = (entries, who) => table([words.reader, words.times, words.last, words.purpose], readers(entries.filter(isRead)),
-  (each) => [marked(who(each), each), String(each.times), formatInstant(each.at), isSearch(each) ? words.emergencySearch(purpose(each.reason)) : purpose(each.reason)], words.noReads, 10);
+  (each) => [marked(who(each), each), String(each.times), formatInstant(each.at), KINDS[each.action]?.(purpose(each.reason)) ?? purpose(each.reason)], words.noReads, 10);
 
 const writersTable = (entries, who) => table([words.reader, words.action, words.when], entries.filter(isWrite).sort((one, other) => other.at - one.at),
   (each) => [marked(who(each), each), words.actions[each.action] ?? each.action, formatInstant(each.at)], words.noReads, 10);

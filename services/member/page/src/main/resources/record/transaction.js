@@ -33,8 +33,9 @@ function isHeader(header) {
   const { v, commitment, handover, readers, group, erasure, audience, restrictions, relationship } = header;
   const additions = [handover, readers, group, erasure].filter((each) => each !== undefined).length;
   const olderVersion = audience !== undefined || restrictions !== undefined ? 3 : additions ? 2 : 1;
-  return (relationship === undefined ? v === olderVersion : v === 4 && isWellFormedRelationship(header))
-    && (handover === undefined || (isPair(handover, 'history') && isSome(handover.parties)))
+  const { substitute, ...plainHandover } = handover ?? {};
+  return (relationship === undefined ? v === (substitute === undefined ? olderVersion : 5) : v === 4 && isWellFormedRelationship(header))
+    && (handover === undefined || (isPair(plainHandover, 'history') && isSome(handover.parties)))
     && (readers === undefined || isSome(readers)) && (group === undefined || isGroup(group, commitment))
     && (erasure === undefined || (additions === 1 && isPair(erasure, 'card') && isAscending(erasure.others)));
 }

@@ -177,15 +177,30 @@ const EVIDENCE = /^CoverageEligibilityRequest\/pas-evidence-[0-9a-f]{32}$/;
 const shownIn = ({ sections }) => new Map(Object.values(sections).flatMap((section) => section.entries).map((entry) => [`${entry.type}/${entry.id}`, entry]));
 
 /**
- * Whether an organization was given the content of a change: it was a party and read the section then, or a handover
- * or a consent since has given it the history. Who the patient is and what she consents to, every handover gives.
+ * Whether a handover shares an earlier change with a party: docs/reference/protocol.md, "Handovers".
  *
- * @param since the headers that hand the card over or name readers, from this change on
+ * @type {(organization: string, grant: {header: any, agreement: any}, earlier: {header: any, agreement: any}) => boolean}
  */
-function isOwed(organization, { header, agreement }, since) {
+function sharesHistory(organization, { header: { handover, parties, consortium }, agreement }, earlier) {
+  const { section } = earlier.header;
+  if (!handover?.parties.includes(organization)) return false;
+  if (['identity', 'consent'].includes(section)) return true;
+  if (!handover.history || !agreement.at(consortium).document.sharing) return handover.history;
+  const added = handover.parties.filter((/** @type {string} */ party) => !agreement.names(parties, party));
+  return (!added.length || added.includes(organization))
+    && (section === 'medical' || earlier.agreement.at(earlier.header.consortium).forms.includes('relationships'));
+}
+
+/**
+ * Whether an organization was given the content of a change: it was a party and read the section then, or a handover
+ * or a consent since has given it the history.
+ *
+ * @param since the changes that hand the card over or name readers, from this change on
+ */
+function isOwed(organization, change, since) {
+  const { header, agreement } = change;
   return (agreement.reads(organization, header.section) && agreement.names(header.parties, organization))
-    || since.some(({ handover, readers }) => readers?.includes(organization)
-      || (handover?.parties.includes(organization) && (handover.history || ['identity', 'consent'].includes(header.section))));
+    || since.some((later) => later.header.readers?.includes(organization) || sharesHistory(organization, later, change));
 }
 
 /** Tells by its header whether a change of a card is erased by one of these, in their order: docs/reference/protocol.md, "Erasures". */
@@ -225,12 +240,12 @@ function isExcluded(organization, headers) {
 }
 
 /**
- * Whether the service reports that its emergency access has ended. The ledger cannot confirm this, except that the
+ * Whether the service reports that its emergency access or its admission has ended. The ledger cannot confirm this, except that the
  * organization must not be a party.
  *
  * @type {(shown: {organization: string, flags?: {code: string}[]}, last: any) => boolean}
  */
-const hasEmergencyEnded = ({ organization, flags = [] }, last) => flags.some(({ code }) => code === 'emergency-ended')
+const hasAccessEnded = ({ organization, flags = [] }, last) => flags.some(({ code }) => ['emergency-ended', 'admission-revoked'].includes(code))
   && last !== undefined && !last.agreement.names(last.header.handover?.parties ?? last.header.parties, organization);
 
 /** @type {(values: (string | null)[]) => Map<string | null, number>} */
@@ -246,9 +261,9 @@ const occurrences = (values) => values.reduce((counts, value) => counts.set(valu
 function expected(shown, standing, opened, agreement, isPartial = false) {
   const { card, sections, organization } = shown;
   const changes = [...standing].filter(([, { header }]) => header.card === card);
-  const opening = changes.flatMap(([, { header: { handover, readers } }], at) => (handover || readers?.includes(organization) ? [{ handover, readers, at }] : []));
+  const opening = changes.flatMap(([, each], at) => (each.header.handover || each.header.readers?.includes(organization) ? [{ ...each, at }] : []));
   const isErased = erasedBy(changes);
-  const isLocked = isExcluded(organization, changes.map(([, { header }]) => header)) || hasEmergencyEnded(shown, changes.at(-1)?.[1]);
+  const isLocked = isExcluded(organization, changes.map(([, { header }]) => header)) || hasAccessEnded(shown, changes.at(-1)?.[1]);
   const latest = new Map();
   const lastOpened = new Map();
   const lastWrites = (counts) => new Map(changes.flatMap(([, { header }], at) => (counts(header) ? header.touches.map(([key]) => [key, at]) : [])));

@@ -7,7 +7,7 @@ import { words } from './words.js';
 /** @typedef {import('./record.js').Record} PatientRecord */
 
 /** Flags that staff resolve in the list of possible duplicates. */
-const REVIEWABLE = ['possibly-same-person', 'link-unconfirmed', 'link-contradictory'];
+const REVIEWABLE = ['possibly-same-person', 'record-elsewhere', 'link-unconfirmed', 'link-contradictory'];
 
 /** Flags about the patient's identity. Each has its own line on the record. */
 export const IDENTITY_FLAGS = [...REVIEWABLE, 'linked-card-unavailable'];

@@ -199,7 +199,22 @@ public final class BatchValidator {
     public boolean mayHandOver(Header header) {
         return epoch.allows(ProtocolFeature.HANDOVER)
                 && header.section() == Section.IDENTITY
-                && header.structuralTouch(TouchKey.CARD).flatMap(Touch::base).isPresent();
+                && header.structuralTouch(TouchKey.CARD).flatMap(Touch::base).isPresent()
+                && header.substitute().stream().allMatch(substitute -> isRescue(header, substitute));
+    }
+
+    /** A rescue adds one writer of the identity section to a patient's card, and removes no current member. */
+    private boolean isRescue(Header header, OrganizationId substitute) {
+        List<OrganizationId> next = header.handover().orElseThrow().parties();
+        return epoch.allows(ProtocolFeature.ADMISSION)
+                && !header.card().isDirectory()
+                && !header.card().isCheck()
+                && document.writes(substitute, Section.IDENTITY)
+                && next.containsAll(epoch.members(header.parties()))
+                && next.stream()
+                        .filter(party -> !epoch.isParty(header.parties(), party))
+                        .toList()
+                        .equals(List.of(substitute));
     }
 
     /**
@@ -276,7 +291,9 @@ public final class BatchValidator {
      */
     public boolean isValidResponse(ReviewResponse response, Header header) {
         OrganizationId organization = response.organization();
-        boolean reader = document.reads(organization, header.section()) && !header.isWithheldFrom(organization);
+        boolean reader = document.reads(organization, header.section())
+                && !header.isWithheldFrom(organization)
+                && !header.substitute().equals(Optional.of(organization));
         boolean basisFits = response.fold(
                 approval -> approval.basis() == (reader ? ReviewScope.CONTENT : ReviewScope.HEADER), refusal -> true);
         return basisFits && epoch.mayRespond(header, organization) && hasValidSignature(response, header.consortium());

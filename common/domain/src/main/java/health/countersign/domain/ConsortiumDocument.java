@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
  *     later versions, whose {@link Amendment} lists the features, and if a release before 0.6.0 founded the consortium
  * @param profiles the first profiles of the founders, which every member accepts. Only a document that lists protocol
  *     features has any.
+ * @param sharing the term under which a card's parties follow the patient; empty if the partner lists decide
  */
 public record ConsortiumDocument(
         ConsortiumVersion version,
@@ -40,11 +41,13 @@ public record ConsortiumDocument(
         String ledger,
         Map<OrganizationId, List<OrganizationId>> partners,
         List<String> features,
-        Map<OrganizationId, MemberProfile> profiles) {
+        Map<OrganizationId, MemberProfile> profiles,
+        Optional<SharingTerm> sharing) {
 
     private static final String PARTNERS = "partners";
     private static final String FEATURES = "forms";
     private static final String PROFILES = "profiles";
+    private static final String SHARING = "sharing";
 
     public ConsortiumDocument {
         organizations = List.copyOf(organizations);
@@ -70,6 +73,9 @@ public record ConsortiumDocument(
         if (!profiles.isEmpty()) {
             requireValidProfiles(organizations, features, profiles);
         }
+        if (sharing.isPresent() && previous.isEmpty() && !features.contains(ProtocolFeature.ADMISSION.wire())) {
+            throw new IllegalArgumentException("'sharing' needs the protocol feature 'admission'");
+        }
     }
 
     /** Creates a document that lists no protocol features, such as the document of an amendment. */
@@ -82,19 +88,66 @@ public record ConsortiumDocument(
             EndorsementPolicy sealPolicy,
             String ledger,
             Map<OrganizationId, List<OrganizationId>> partners) {
-        this(version, previous, lanes, organizations, sections, sealPolicy, ledger, partners, List.of(), Map.of());
+        this(
+                version,
+                previous,
+                lanes,
+                organizations,
+                sections,
+                sealPolicy,
+                ledger,
+                partners,
+                List.of(),
+                Map.of(),
+                Optional.empty());
     }
 
     /** Returns a copy of a founding document that enables exactly the given protocol features, without profiles. */
     public ConsortiumDocument withFeatures(List<String> names) {
         return new ConsortiumDocument(
-                version, previous, lanes, organizations, sections, sealPolicy, ledger, partners, names, Map.of());
+                version,
+                previous,
+                lanes,
+                organizations,
+                sections,
+                sealPolicy,
+                ledger,
+                partners,
+                names,
+                Map.of(),
+                sharing);
     }
 
     /** Returns a copy of a founding document with the first profiles of its members. */
     public ConsortiumDocument withProfiles(Map<OrganizationId, MemberProfile> first) {
         return new ConsortiumDocument(
-                version, previous, lanes, organizations, sections, sealPolicy, ledger, partners, features, first);
+                version,
+                previous,
+                lanes,
+                organizations,
+                sections,
+                sealPolicy,
+                ledger,
+                partners,
+                features,
+                first,
+                sharing);
+    }
+
+    /** Returns a copy with another sharing term. */
+    public ConsortiumDocument withSharing(Optional<SharingTerm> term) {
+        return new ConsortiumDocument(
+                version,
+                previous,
+                lanes,
+                organizations,
+                sections,
+                sealPolicy,
+                ledger,
+                partners,
+                features,
+                profiles,
+                term);
     }
 
     public Optional<Organization> organization(OrganizationId id) {
@@ -263,7 +316,7 @@ public record ConsortiumDocument(
         new TreeMap<>(sections).forEach((section, of) -> terms.put(section.wire(), of.tree()));
         Map<String, Object> tree = JsonTrees.object(
                 "v",
-                format(!partners.isEmpty(), !features.isEmpty()),
+                format(!partners.isEmpty(), !features.isEmpty(), sharing.isPresent()),
                 "version",
                 version.tree(),
                 "previous",
@@ -290,10 +343,14 @@ public record ConsortiumDocument(
         if (!profiles.isEmpty()) {
             tree.put(PROFILES, MemberProfile.tree(profiles));
         }
+        sharing.ifPresent(term -> tree.put(SHARING, term.wire()));
         return tree;
     }
 
-    private static long format(boolean hasPartners, boolean hasFeatures) {
+    private static long format(boolean hasPartners, boolean hasFeatures, boolean hasSharing) {
+        if (hasSharing) {
+            return 4;
+        }
         if (hasFeatures) {
             return 3;
         }
@@ -307,7 +364,7 @@ public record ConsortiumDocument(
      */
     public static ConsortiumDocument of(Object tree) {
         StrictObjectReader fields = StrictObjectReader.of(tree);
-        fields.constant("v", format(fields.has(PARTNERS), fields.has(FEATURES)));
+        fields.constant("v", format(fields.has(PARTNERS), fields.has(FEATURES), fields.has(SHARING)));
         ConsortiumDocument document = new ConsortiumDocument(
                 fields.object("version", ConsortiumVersion::of),
                 fields.optional("previous", Digest::new),
@@ -318,7 +375,8 @@ public record ConsortiumDocument(
                 fields.string("ledger"),
                 fields.optionalObject(PARTNERS, ConsortiumDocument::partners).orElse(Map.of()),
                 fields.has(FEATURES) ? supportedFeatures(fields) : List.of(),
-                fields.optionalObject(PROFILES, MemberProfile::byMember).orElse(Map.of()));
+                fields.optionalObject(PROFILES, MemberProfile::byMember).orElse(Map.of()),
+                fields.has(SHARING) ? Optional.of(fields.value(SHARING, SharingTerm::of)) : Optional.empty());
         if (fields.has(PROFILES) && !fields.raw(PROFILES).equals(document.tree().get(PROFILES))) {
             throw fields.malformed(PROFILES, "'profiles' must not be empty, and each needs all four lists, ascending");
         }

@@ -38,6 +38,7 @@ public final class EndorsementPolicyResolver {
     public ResolvedPolicy resolve(Header header) {
         return header.parties().equals(Parties.ALL)
                         && header.erasure().isEmpty()
+                        && header.substitute().isEmpty()
                         && header.relationship().isEmpty()
                         && !header.card().isCheck()
                         && !epoch.needsContentApproval(header)

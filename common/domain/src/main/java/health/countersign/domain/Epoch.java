@@ -133,6 +133,11 @@ public final class Epoch {
         return allows(ProtocolFeature.RESTRICTIONS) && allows(ProtocolFeature.CHECKS);
     }
 
+    /** Returns the term under which a card's parties follow the patient, or empty if partner lists decide. */
+    public Optional<SharingTerm> sharing() {
+        return document.sharing();
+    }
+
     /** Returns whether services tell their users that restricted entries of a card are withheld from them. */
     public boolean announcesWithheldEntries() {
         return amendment.filter(Amendment::hidesWithheld).isEmpty();
@@ -298,7 +303,11 @@ public final class Epoch {
         boolean holds = header.erasure()
                 .filter(erasure -> erasure.others().contains(organization))
                 .isPresent();
-        return !organization.equals(header.author()) && (holds || isParty(header.parties(), organization));
+        return !organization.equals(header.author()) && (holds || isParty(approvers(header), organization));
+    }
+
+    private Parties approvers(Header header) {
+        return withReaders(header.parties(), header.substitute().stream().toList());
     }
 
     /**
@@ -339,7 +348,7 @@ public final class Epoch {
             return new RelationshipRules(this).resolve(header);
         }
         if (header.erasure().isEmpty()) {
-            ResolvedPolicy policy = resolve(header.section(), header.parties(), header.author());
+            ResolvedPolicy policy = resolve(header.section(), approvers(header), header.author());
             return needsContentApproval(header) ? withContentApproval(policy, header) : policy;
         }
         List<ResolvedPolicy> others = holders(header).stream()

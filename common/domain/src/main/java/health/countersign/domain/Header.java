@@ -119,6 +119,11 @@ public record Header(
         return extensions.handover();
     }
 
+    /** Returns the member that this change adds to the card in a rescue. */
+    public Optional<OrganizationId> substitute() {
+        return handover().flatMap(Handover::substitute);
+    }
+
     public List<OrganizationId> readers() {
         return extensions.readers();
     }

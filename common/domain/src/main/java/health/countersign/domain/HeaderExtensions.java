@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The optional header fields that were added in versions 2 to 4 of the format. Each is allowed only if its {@link
+ * The optional header fields that were added in versions 2 to 5 of the format. Each is allowed only if its {@link
  * ProtocolFeature} is enabled.
  *
- * @param handover the new parties of the card, if the change replaces them
+ * @param handover the new parties of the card, if the change replaces them (version 5 with a substitute)
  * @param readers additional readers that are not parties of the card, in ascending order. The patient has allowed them
  *     to read this change and all earlier ones.
  * @param group the content hashes (commitments) of all changes that must be committed together, including this one, in
@@ -81,6 +81,9 @@ public record HeaderExtensions(
 
     /** Returns the lowest version of the header format that has all of these fields. */
     public long version() {
+        if (handover.flatMap(Handover::substitute).isPresent()) {
+            return 5;
+        }
         if (relationship.isPresent()) {
             return 4;
         }

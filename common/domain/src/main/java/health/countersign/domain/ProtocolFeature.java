@@ -9,6 +9,9 @@ import java.util.stream.Stream;
  * its founding document. An existing consortium enables further features with an {@link Amendment}.
  */
 public enum ProtocolFeature {
+    /** Allows a {@link SharingTerm}, and handovers that a {@linkplain Handover#substitute substitute} approves. */
+    ADMISSION,
+
     /** Allows a card's resources to refer to files that are stored outside Kafka. */
     ATTACHMENTS,
     /** Allows requests for prior authorization and the payer's decisions, and enables their review rules. */

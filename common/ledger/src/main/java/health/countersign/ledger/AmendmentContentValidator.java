@@ -44,6 +44,7 @@ public final class AmendmentContentValidator {
                 .or(validator::checkImmutableFields)
                 .or(validator::checkWithheldEntries)
                 .or(validator::checkRelocation)
+                .or(validator::checkSharing)
                 .or(validator::checkFirstAmendment)
                 .or(validator::checkMembers)
                 .or(validator::checkLimits);
@@ -90,6 +91,14 @@ public final class AmendmentContentValidator {
                         || before.allows(ProtocolFeature.RELOCATION),
                 "the chain id and the Kafka cluster cannot be changed until an earlier amendment has enabled the"
                         + " protocol feature 'relocation'");
+    }
+
+    /** A release without the feature cannot parse the term, so it must have stopped at an earlier amendment. */
+    private Optional<String> checkSharing() {
+        return unless(
+                next.sharing().isEmpty() || before.allows(ProtocolFeature.ADMISSION),
+                "the term 'sharing' can be set only after an earlier amendment has enabled the protocol feature"
+                        + " 'admission'. Run 'consortium amend' without options first");
     }
 
     /**

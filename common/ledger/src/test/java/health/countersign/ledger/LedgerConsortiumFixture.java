@@ -105,7 +105,8 @@ public final class LedgerConsortiumFixture {
                 "embedded",
                 Map.of(),
                 features,
-                Map.of());
+                Map.of(),
+                Optional.empty());
         this.transactions = new LaneTransactionBuilder(document);
         this.geneses =
                 IntStream.range(0, laneCount).mapToObj(this::createGenesis).toList();

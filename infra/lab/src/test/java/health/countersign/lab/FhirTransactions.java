@@ -9,6 +9,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.lab.attack.ConsortiumClients;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /** Writes single resources through a member's FHIR API. */
@@ -33,7 +34,7 @@ final class FhirTransactions {
                         .of(new OrganizationId(author))
                         .post("/fhir", bundle.toBuffer(), headers)
                         .await(),
-                response -> response.status() != 202 && response.status() != 503);
+                response -> !Set.of(202, 503, 504).contains(response.status()));
     }
 
     private static JsonObject request(JsonObject resource) {

@@ -26,10 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @LongRunning
 class ManyOrganizationsIT {
     private static final OrganizationId AUTHOR = new OrganizationId("hospital-010");
-    private static final List<OrganizationId> PARTIES = Stream.of(
-                    "hospital-010", "hospital-011", "insurer-010", "office-010")
-            .map(OrganizationId::new)
-            .toList();
+    private static final List<OrganizationId> PARTIES =
+            Stream.of("hospital-010", "hospital-011").map(OrganizationId::new).toList();
 
     @TempDir
     private Path directory;

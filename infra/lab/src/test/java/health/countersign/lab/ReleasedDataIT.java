@@ -112,7 +112,8 @@ class ReleasedDataIT {
                 DemoClientSession demoSession = new DemoClientSession(files)) {
             assertThat(local.addresses().services()).containsKey(HOSPITAL);
             amend(local, files);
-            assertThat(run(files, "consortium", "status")).anyMatch(line -> line.contains("enabled: relationships."));
+            assertThat(run(files, "consortium", "status"))
+                    .anyMatch(line -> line.contains("enabled: admission, relationships."));
             amend(local, files);
             assertThat(run(files, "submit", export.toString()))
                     .contains("  committed        0", "  already there    3")

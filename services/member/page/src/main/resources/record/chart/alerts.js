@@ -129,7 +129,7 @@ export const alertGroups = (view) => [...group(alertEntries(view), (/** @type {E
  */
 function identityReminder({ record }) {
   const has = (/** @type {string} */ code) => record.cardsWithFlag(code).length > 0;
-  return (has('link-contradictory') && labels.identityInDoubt) || ((has('possibly-same-person') || has('link-unconfirmed')) && labels.possibleDuplicate);
+  return (has('link-contradictory') && labels.identityInDoubt) || ((has('possibly-same-person') || has('record-elsewhere') || has('link-unconfirmed')) && labels.possibleDuplicate);
 }
 
 /**

@@ -6,7 +6,7 @@ import { mayCorrect } from '../permissions.js';
 /** @typedef {import('../view.js').View} View */
 
 /** The flags of a card on which the service rejects new entries. */
-const READ_ONLY_FLAGS = ['sharing-paused', 'excluded', 'opted-out', 'emergency-ended'];
+const READ_ONLY_FLAGS = ['sharing-paused', 'excluded', 'opted-out', 'emergency-ended', 'admission-revoked'];
 
 /**
  * Returns whether the user can add entries to a card, in the sections that the organization writes.

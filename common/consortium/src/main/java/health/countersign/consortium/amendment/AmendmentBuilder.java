@@ -20,9 +20,11 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionAccessRules;
+import health.countersign.domain.SharingTerm;
 import health.countersign.ledger.AmendmentContentValidator;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,10 +43,12 @@ public final class AmendmentBuilder {
     private final Map<OrganizationId, Contact> contacts = new TreeMap<>();
     private final Map<Section, SectionAccessRules> sections = new EnumMap<>(Section.class);
     private final Map<OrganizationId, List<OrganizationId>> partners = new TreeMap<>();
+    private final Set<OrganizationId> withStatedPartners = new HashSet<>();
     private boolean withPartners;
     private boolean useDefaultPartners;
     private boolean enablesFeatures;
     private boolean hidesWithheld;
+    private Optional<SharingTerm> sharing;
     private Optional<EndorsementPolicy> sealPolicy = Optional.empty();
     private Optional<BlockchainTrustAnchor> chain;
     private Optional<AgreedKafkaCluster> kafka = Optional.empty();
@@ -56,6 +60,7 @@ public final class AmendmentBuilder {
         partners.putAll(before.document().partners());
         withPartners = !partners.isEmpty();
         chain = before.chain();
+        sharing = before.sharing();
         enablesFeatures = before.usesOriginalProtocol();
         hidesWithheld = !before.announcesWithheldEntries();
     }
@@ -98,6 +103,7 @@ public final class AmendmentBuilder {
     /** Sets a member's partners: the organizations that become parties of the cards that this member creates. */
     public void partners(OrganizationId member, List<OrganizationId> others) {
         partners.put(member, List.copyOf(others));
+        withStatedPartners.add(member);
         withPartners = true;
     }
 
@@ -138,7 +144,8 @@ public final class AmendmentBuilder {
     /**
      * Enables all protocol features that this release supports. Only the first amendment of a consortium without
      * features does so by default, because a member that has not upgraded cannot follow such an amendment. That first
-     * amendment never enables {@link ProtocolFeature#RELATIONSHIPS}.
+     * amendment never enables {@link ProtocolFeature#RELATIONSHIPS}, nor {@link ProtocolFeature#ADMISSION}, which
+     * relies on it.
      */
     public void enableSupportedFeatures() {
         enablesFeatures = true;
@@ -147,6 +154,17 @@ public final class AmendmentBuilder {
     /** Sets whether services hide from their users that restricted entries of a card are withheld from them. */
     public void hideWithheldEntries(boolean hide) {
         hidesWithheld = hide;
+    }
+
+    /**
+     * Sets the term under which a card's parties follow the patient. Setting a term also gives default partners to the
+     * members that have none, because every medical member would otherwise share every card.
+     */
+    public void sharing(Optional<SharingTerm> term) {
+        sharing = term;
+        if (term.isPresent()) {
+            useDefaultPartners();
+        }
     }
 
     public void seal(EndorsementPolicy policy) {
@@ -206,7 +224,8 @@ public final class AmendmentBuilder {
 
     /** Relationships need a later amendment than the first, because the first cannot change a section's policy. */
     private boolean enables(ProtocolFeature feature) {
-        boolean isTooEarly = feature == ProtocolFeature.RELATIONSHIPS && before.usesOriginalProtocol();
+        boolean isTooEarly = (feature == ProtocolFeature.RELATIONSHIPS || feature == ProtocolFeature.ADMISSION)
+                && before.usesOriginalProtocol();
         return enablesFeatures && !before.allows(feature) && !isTooEarly;
     }
 
@@ -217,9 +236,12 @@ public final class AmendmentBuilder {
         }
         DefaultCardPartySelector assignment = new DefaultCardPartySelector(bare);
         Map<OrganizationId, List<OrganizationId>> lists = new TreeMap<>(partners);
-        if (useDefaultPartners) {
+        List<OrganizationId> lacking = assignment.blockedOpeners(lists).stream()
+                .filter(member -> useDefaultPartners || (sharing.isPresent() && !withStatedPartners.contains(member)))
+                .toList();
+        if (!lacking.isEmpty()) {
             Map<OrganizationId, List<OrganizationId>> defaults = DefaultCardPartySelector.defaults(bare);
-            assignment.blockedOpeners(lists).forEach(member -> lists.put(member, defaults.get(member)));
+            lacking.forEach(member -> lists.put(member, defaults.get(member)));
         }
         try {
             return assignment.withPartners(lists);
@@ -240,14 +262,15 @@ public final class AmendmentBuilder {
         }
         try {
             return new ConsortiumDocument(
-                    new ConsortiumVersion(old.version().id(), before.version() + 1),
-                    Optional.of(old.hash()),
-                    old.lanes(),
-                    List.copyOf(members.values()),
-                    sections,
-                    sealPolicy.orElseGet(this::defaultBatchSignaturePolicy),
-                    old.ledger(),
-                    Map.of());
+                            new ConsortiumVersion(old.version().id(), before.version() + 1),
+                            Optional.of(old.hash()),
+                            old.lanes(),
+                            List.copyOf(members.values()),
+                            sections,
+                            sealPolicy.orElseGet(this::defaultBatchSignaturePolicy),
+                            old.ledger(),
+                            Map.of())
+                    .withSharing(sharing);
         } catch (IllegalArgumentException invalid) {
             throw new FoundingException(
                     ("an approval or seal policy would be invalid with the new list of members: %s."

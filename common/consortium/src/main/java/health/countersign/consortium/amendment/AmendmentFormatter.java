@@ -46,20 +46,14 @@ public final class AmendmentFormatter {
                 .forEach(member -> lines.add("%s leaves: %s".formatted(member.id(), nameAndRoles(member))));
         Stream.of(Section.values()).forEach(section -> lines.addAll(section(section)));
         lines.addAll(partners());
+        if (!old.sharing().equals(next.sharing())) {
+            lines.add("New rule: " + AgreementFormatter.sharing(next));
+        }
         if (!old.sealPolicy().equals(next.sealPolicy())) {
             lines.add("Batches are signed by %s, instead of %s"
                     .formatted(next.sealPolicy().text(), old.sealPolicy().text()));
         }
-        file.amendment()
-                .kafka()
-                .ifPresent(cluster -> lines.add("The consortium moves to the Kafka cluster " + cluster.describe()));
-        if (file.amendment().changesChain(file.before())) {
-            lines.add("The ledger moves to a rebuilt network. Sign only if 'consortium rebuild-ledger' has confirmed"
-                    + " that this network has all your transactions");
-        }
-        if (!file.before().chain().equals(file.amendment().chain())) {
-            file.amendment().chain().map(AgreementFormatter::chain).ifPresent(lines::addAll);
-        }
+        lines.addAll(infrastructure());
         if (file.before().announcesWithheldEntries() == file.amendment().hidesWithheld()) {
             lines.add("New rule: " + withheldEntries(file.amendment().hidesWithheld()));
         }
@@ -79,6 +73,21 @@ public final class AmendmentFormatter {
                 .toList();
     }
 
+    private List<String> infrastructure() {
+        List<String> lines = new ArrayList<>();
+        file.amendment()
+                .kafka()
+                .ifPresent(cluster -> lines.add("The consortium moves to the Kafka cluster " + cluster.describe()));
+        if (file.amendment().changesChain(file.before())) {
+            lines.add("The ledger moves to a rebuilt network. Sign only if 'consortium rebuild-ledger' has confirmed"
+                    + " that this network has all your transactions");
+        }
+        if (!file.before().chain().equals(file.amendment().chain())) {
+            file.amendment().chain().map(AgreementFormatter::chain).ifPresent(lines::addAll);
+        }
+        return lines;
+    }
+
     /**
      * Returns lines that describe all members and policies after the amendment, for a joining organization to review.
      */
@@ -91,6 +100,7 @@ public final class AmendmentFormatter {
         new TreeMap<>(next.sections())
                 .forEach((section, terms) -> lines.add(AgreementFormatter.section(next, section, terms)));
         lines.addAll(AgreementFormatter.partners(next));
+        lines.add(AgreementFormatter.sharing(next));
         lines.add("Batches are signed by " + next.sealPolicy().text());
         file.before()
                 .next(file.amendment())

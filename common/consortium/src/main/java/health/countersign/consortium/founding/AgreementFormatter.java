@@ -34,6 +34,7 @@ public final class AgreementFormatter {
         new TreeMap<>(document.sections()).forEach((section, terms) -> lines.add(section(document, section, terms)));
         lines.add("");
         lines.addAll(partners(document));
+        lines.add(sharing(document));
         lines.addAll(profiles(document));
         lines.add("");
         lines.add("Protocol features: "
@@ -86,6 +87,18 @@ public final class AgreementFormatter {
                 .map(OrganizationId::value)
                 .toList();
         return ids.isEmpty() ? "nobody" : String.join(", ", ids);
+    }
+
+    /** Returns a sentence that states how a card gets further parties. */
+    public static String sharing(ConsortiumDocument document) {
+        String followsPatient = "Of a member's partners, new cards get only those that must approve them. The"
+                + " patient's plans join when she presents their coverage, and providers when they register her";
+        return document.sharing()
+                .map(term -> switch (term) {
+                    case TREATMENT -> followsPatient;
+                    case CONSENT -> followsPatient + " and attest her consent";
+                })
+                .orElse("Other members join a card only by a handover");
     }
 
     /** Formats each member's partners: the organizations that become parties of the cards that this member creates. */

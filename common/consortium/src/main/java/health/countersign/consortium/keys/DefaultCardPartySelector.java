@@ -43,6 +43,8 @@ public final class DefaultCardPartySelector {
                 .toList();
         this.writable = Stream.of(Section.values())
                 .filter(section -> epoch.canBeWritten(section, Parties.ALL))
+                // Under a sharing term, plans join later, and claims follow their relationship.
+                .filter(section -> document.sharing().isEmpty() || !section.holdsClaims())
                 .toList();
     }
 
@@ -51,6 +53,7 @@ public final class DefaultCardPartySelector {
      * organizations with which it shares its new cards. The result maps each such member to its partners.
      *
      * <p>A member gets only a few partners, enough for every section to have a writer and sufficient approvers.
+     * Under a sharing term, that is one medical organization by default.
      * Organizations with the same roles are chosen in rotation, so that each receives about the same number of cards.
      */
     public static Map<OrganizationId, List<OrganizationId>> defaults(ConsortiumDocument document) {
@@ -179,7 +182,8 @@ public final class DefaultCardPartySelector {
                 document.ledger(),
                 sorted,
                 document.features(),
-                document.profiles());
+                document.profiles(),
+                document.sharing());
     }
 
     private void validatePartners(OrganizationId member, List<OrganizationId> partners) {

@@ -11,6 +11,7 @@ import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionAccessRules;
+import health.countersign.domain.SharingTerm;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,10 +29,11 @@ import java.util.stream.Stream;
  * @param id the consortium's id
  * @param lanes the number of lanes, which can never be changed
  * @param ledger the name of the ledger's chain
- * @param partners maps each member to the organizations that share its new cards. An empty map means that all members
- *     share all cards, which is the default for up to {@value #MAX_WITHOUT_PARTNERS} founders. With more founders, the
- *     default partners are {@linkplain DefaultCardPartySelector#defaults chosen automatically}
+ * @param partners maps each member to the organizations that share its new cards. An empty map means all members,
+ *     which is the default without a sharing term. With one, the default partners are
+ *     {@linkplain DefaultCardPartySelector#defaults chosen automatically}
  * @param profiles the identifiers and billing offices with which the founders start
+ * @param sharing the term under which a card's parties follow the patient; empty if the partner lists decide
  */
 public record FoundingTerms(
         String id,
@@ -41,7 +43,8 @@ public record FoundingTerms(
         int lanes,
         String ledger,
         Optional<Map<OrganizationId, List<OrganizationId>>> partners,
-        Map<OrganizationId, MemberProfile> profiles) {
+        Map<OrganizationId, MemberProfile> profiles,
+        Optional<SharingTerm> sharing) {
     /**
      * The profile of the insurer in sample consortiums, which stands for all payers in the sample data. Synthea treats
      * {@code NO_INSURANCE} as a payer with its own explanations of benefit, which only an insurer can write.
@@ -62,8 +65,6 @@ public record FoundingTerms(
                     "NO_INSURANCE",
                     "UnitedHealthcare"),
             List.of());
-
-    private static final int MAX_WITHOUT_PARTNERS = 32;
 
     /** Each lane has its own batches, and every member verifies all batches, so a spare lane only adds work. */
     private static final int FOUNDERS_PER_LANE = 50;
@@ -92,7 +93,7 @@ public record FoundingTerms(
         profiles = Map.copyOf(profiles);
     }
 
-    /** Creates an agreement that uses the default rules for sharing new cards among the members. */
+    /** Creates an agreement under which all members share all cards. */
     public FoundingTerms(
             String id,
             List<PlannedFoundingMember> founders,
@@ -100,12 +101,12 @@ public record FoundingTerms(
             EndorsementPolicy sealPolicy,
             int lanes,
             String ledger) {
-        this(id, founders, sections, sealPolicy, lanes, ledger, Optional.empty(), Map.of());
+        this(id, founders, sections, sealPolicy, lanes, ledger, Optional.empty(), Map.of(), Optional.empty());
     }
 
     /**
      * Returns the agreement for a consortium on a single machine: two hospitals, a clinic, a billing office and an
-     * insurer.
+     * insurer. All of them share all cards.
      */
     public static FoundingTerms localExample() {
         List<PlannedFoundingMember> founders = List.of(
@@ -115,6 +116,7 @@ public record FoundingTerms(
                 PlannedFoundingMember.of("hospital-b", "Hospital B", "medical"),
                 PlannedFoundingMember.of("insurer", "Insurer", "insurance"));
         return withDefaults("laptop", founders, "embedded")
+                .withSharing(Optional.empty())
                 .withProfiles(Map.of(new OrganizationId("insurer"), SAMPLE_INSURER));
     }
 
@@ -124,6 +126,7 @@ public record FoundingTerms(
         founders.add(PlannedFoundingMember.of("rival-insurer", "Rival Insurer", "insurance"));
         founders.add(PlannedFoundingMember.of("rival-office", "Rival Office", "billing"));
         return withDefaults("laptop", founders, "embedded")
+                .withSharing(Optional.empty())
                 .withProfiles(Map.of(
                         new OrganizationId("clinic"), withOffice("billing-office"),
                         new OrganizationId("hospital-a"), withOffice("billing-office"),
@@ -140,7 +143,8 @@ public record FoundingTerms(
     /**
      * Returns an agreement with the default terms. Each section of a card is writable by one role; for example, only
      * billing offices write the billing section. The {@linkplain DefaultBatchSignaturePolicy#policyFor default signers}
-     * sign batches, and there is one lane for every {@value #FOUNDERS_PER_LANE} founders, rounded up.
+     * sign batches, and there is one lane for every {@value #FOUNDERS_PER_LANE} founders, rounded up. A card's parties
+     * follow the patient.
      *
      * @throws IllegalArgumentException if a founder has a role that the default terms do not cover
      */
@@ -153,19 +157,28 @@ public record FoundingTerms(
             }
         }
         return new FoundingTerms(
-                id,
-                founders,
-                defaultSections(),
-                DefaultBatchSignaturePolicy.policyFor(founders),
-                1 + (founders.size() - 1) / FOUNDERS_PER_LANE,
-                ledger);
+                        id,
+                        founders,
+                        defaultSections(founders),
+                        DefaultBatchSignaturePolicy.policyFor(founders),
+                        defaultLanes(founders),
+                        ledger)
+                .withSharing(Optional.of(SharingTerm.TREATMENT));
     }
 
-    private static Map<Section, SectionAccessRules> defaultSections() {
+    public static int defaultLanes(List<PlannedFoundingMember> founders) {
+        return 1 + (founders.size() - 1) / FOUNDERS_PER_LANE;
+    }
+
+    /** Returns the default writers, readers and policy of each section. */
+    public static Map<Section, SectionAccessRules> defaultSections(List<PlannedFoundingMember> founders) {
+        boolean hasInsurer =
+                founders.stream().anyMatch(founder -> founder.roles().contains(Role.INSURANCE));
+        String billing = hasInsurer ? "all(role:insurance, any(role:medical))" : ANOTHER_CLINICIAN;
         return Map.of(
                 Section.IDENTITY, terms("medical", ALL_ROLES, ANOTHER_CLINICIAN),
                 Section.MEDICAL, terms("medical", "medical", ANOTHER_CLINICIAN),
-                Section.BILLING, terms("billing", ALL_ROLES, "all(role:insurance, any(role:medical))"),
+                Section.BILLING, terms("billing", ALL_ROLES, billing),
                 Section.INSURANCE, terms("insurance", ALL_ROLES, ANOTHER_CLINICIAN),
                 Section.CONSENT, terms("medical", ALL_ROLES, ANOTHER_CLINICIAN));
     }
@@ -216,10 +229,11 @@ public record FoundingTerms(
                 ledger,
                 Map.of(),
                 ProtocolFeature.supportedNames(),
-                profiles);
+                profiles,
+                sharing);
         requireSignerLimit(bare);
-        Map<OrganizationId, List<OrganizationId>> lists = partners.orElseGet(
-                () -> organizations.size() > MAX_WITHOUT_PARTNERS ? DefaultCardPartySelector.defaults(bare) : Map.of());
+        Map<OrganizationId, List<OrganizationId>> lists =
+                partners.orElseGet(() -> sharing.isPresent() ? DefaultCardPartySelector.defaults(bare) : Map.of());
         return requireAmendable(lists.isEmpty() ? bare : new DefaultCardPartySelector(bare).withPartners(lists));
     }
 
@@ -252,12 +266,17 @@ public record FoundingTerms(
 
     /** Returns a copy with a different number of lanes. */
     public FoundingTerms withLanes(int count) {
-        return new FoundingTerms(id, founders, sections, sealPolicy, count, ledger, partners, profiles);
+        return new FoundingTerms(id, founders, sections, sealPolicy, count, ledger, partners, profiles, sharing);
     }
 
     /** Returns a copy with different profiles. */
     public FoundingTerms withProfiles(Map<OrganizationId, MemberProfile> first) {
-        return new FoundingTerms(id, founders, sections, sealPolicy, lanes, ledger, partners, first);
+        return new FoundingTerms(id, founders, sections, sealPolicy, lanes, ledger, partners, first, sharing);
+    }
+
+    /** Returns a copy with a different sharing term. */
+    public FoundingTerms withSharing(Optional<SharingTerm> term) {
+        return new FoundingTerms(id, founders, sections, sealPolicy, lanes, ledger, partners, profiles, term);
     }
 
     private static SectionAccessRules terms(String writers, String readers, String policy) {

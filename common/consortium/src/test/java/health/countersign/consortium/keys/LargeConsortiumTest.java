@@ -70,9 +70,17 @@ class LargeConsortiumTest {
     }
 
     @Test
-    void assignsOnePartnerPerRoleEvenly() {
+    void assignsOneMedicalPartnerAtAnySize() {
+        assertThat(document(defaultAgreement(5)).partners())
+                .containsOnlyKeys(ids("hospital-001", "hospital-002", "hospital-003"))
+                .containsEntry(FIRST, ids("hospital-002"));
+        assertThat(document(defaultAgreement(35)).partners()).hasSize(21).containsEntry(FIRST, ids("hospital-002"));
+    }
+
+    @Test
+    void assignsOnePartnerPerRoleEvenlyWithoutSharingTerm() {
         Map<OrganizationId, List<OrganizationId>> partners =
-                document(defaultAgreement(35)).partners();
+                DefaultCardPartySelector.defaults(document(defaultAgreement(35).withSharing(Optional.empty())));
 
         assertThat(partners.get(FIRST)).isEqualTo(ids("hospital-002", "insurer-001", "office-001"));
         assertThat(partners.get(id("hospital-021"))).isEqualTo(ids("hospital-001", "insurer-007", "office-007"));
@@ -91,15 +99,22 @@ class LargeConsortiumTest {
         SectionAccessRules strict = new SectionAccessRules(
                 identity.writers(), identity.readers(), PolicyParser.parse("all(insurer-005, 2 of (role:medical))"));
         FoundingTerms custom = new FoundingTerms(
-                "own", defaults.founders(), Map.of(Section.IDENTITY, strict), defaults.sealPolicy(), 1, "embedded");
+                        "own",
+                        defaults.founders(),
+                        Map.of(Section.IDENTITY, strict),
+                        defaults.sealPolicy(),
+                        1,
+                        "embedded")
+                .withSharing(defaults.sharing());
 
         assertThat(document(custom).partners().get(FIRST))
                 .isEqualTo(ids("hospital-002", "hospital-003", "insurer-005"));
     }
 
     @Test
-    void assignsNoPartnersUpToThirtyTwoMembersOrOnRequest() {
-        assertThat(document(defaultAgreement(32)).partners()).isEmpty();
+    void assignsNoPartnersWithoutSharingTermOrOnRequest() {
+        assertThat(document(defaultAgreement(33).withSharing(Optional.empty())).partners())
+                .isEmpty();
         assertThat(defaultAgreement(32).sealPolicy().text()).startsWith("17 of (");
         assertThat(document(withPartners(defaultAgreement(33), Map.of())).partners())
                 .isEmpty();
@@ -162,8 +177,20 @@ class LargeConsortiumTest {
     }
 
     @Test
+    void newProviderGetsAPartnerUnderASharingTermUnlessItsListIsStated() throws IOException {
+        OrganizationId hospice = new OrganizationId("a-hospice");
+        AmendmentBuilder builder = new AmendmentBuilder(amended(defaultAgreement(10)));
+        builder.add(newcomer());
+
+        assertThat(builder.build().document().partners().get(hospice))
+                .containsExactly(new OrganizationId("hospital-001"));
+        builder.partners(hospice, List.of(new OrganizationId("office-001")));
+        assertThatThrownBy(builder::build).hasMessageContaining("a-hospice would be unable to create cards");
+    }
+
+    @Test
     void amendmentKeepsSignersAndPartnersAndRequiresPartnersForNewMember() throws IOException {
-        FoundingTerms many = agreementWithPartners(130);
+        FoundingTerms many = agreementWithPartners(130).withSharing(Optional.empty());
         Epoch epoch = amended(many);
         AmendmentBuilder builder = new AmendmentBuilder(epoch);
         builder.add(newcomer());
@@ -257,6 +284,7 @@ class LargeConsortiumTest {
                 a.lanes(),
                 a.ledger(),
                 Optional.of(partners),
-                Map.of());
+                Map.of(),
+                a.sharing());
     }
 }

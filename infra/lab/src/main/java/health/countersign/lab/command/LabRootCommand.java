@@ -14,6 +14,7 @@ import health.countersign.app.command.card.ErasureCommand;
 import health.countersign.app.command.card.ExportPackCommand;
 import health.countersign.app.command.card.HandoverCommand;
 import health.countersign.app.command.card.HistoryCommand;
+import health.countersign.app.command.card.PartiesCommand;
 import health.countersign.app.command.card.ShowCardCommand;
 import health.countersign.app.command.card.SubmitCommand;
 import health.countersign.app.command.card.WatchCommand;
@@ -57,6 +58,7 @@ public final class LabRootCommand extends RootCommand {
                 HistoryCommand.class,
                 MessagesCommand.class,
                 HandoverCommand.class,
+                PartiesCommand.class,
                 ProfileCommand.class,
                 ErasureCommand.class,
                 WatchCommand.class,

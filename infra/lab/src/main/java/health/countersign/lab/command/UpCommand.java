@@ -75,7 +75,7 @@ public final class UpCommand extends ConsoleCommand {
             names = "--consortium",
             paramLabel = "FILE",
             description = "JSON file that defines the consortium on the first start, with the fields id,"
-                    + " founders, sections, seal, partners, lanes and ledger. Default:"
+                    + " founders, sections, seal, sharing, partners, lanes and ledger. Default:"
                     + " two hospitals, a clinic, a billing office and an insurer.")
     private Path agreement;
 

@@ -55,7 +55,8 @@ public final class TrialTerms {
                 1,
                 defaults.ledger(),
                 Optional.of(lists),
-                Map.of(insurers.getFirst().id(), FoundingTerms.SAMPLE_INSURER));
+                Map.of(insurers.getFirst().id(), FoundingTerms.SAMPLE_INSURER),
+                Optional.empty());
     }
 
     private static List<PlannedFoundingMember> numbered(String name, String role, int count) {

@@ -89,6 +89,7 @@ public final class MemberAccessMatrix {
         addProposals();
         addErasures();
         addEmergencyReview();
+        addAdmissions();
         addConsortium();
         addCitations();
         addChart();
@@ -240,6 +241,16 @@ public final class MemberAccessMatrix {
         rows.put("GET " + list, () -> expectOwn(HttpMethod.GET, list, 200));
         rows.put("GET " + list + "/:number", () -> expectOwn(HttpMethod.GET, list + "/0", 404));
         rows.put("POST " + list + "/:number/review", () -> expectOwn(HttpMethod.POST, list + "/0/review", 400));
+    }
+
+    /** The consortium under test has no sharing term, and no caller has the scope for admissions. */
+    private void addAdmissions() {
+        String report = "/v1/reads/unfollowed-admissions";
+        rows.put("POST /v1/patient-lookups", () -> expectOwn(HttpMethod.POST, "/v1/patient-lookups", 403));
+        rows.put("POST /v1/cards/:card/admissions", () -> expectOnCards("/admissions", HttpMethod.POST, _ -> 403));
+        rows.put("POST /v1/cards/:card/lookups", () -> expectOnCards("/lookups", HttpMethod.POST, _ -> 400));
+        rows.put("GET /v1/unrelated-parties", () -> expectOwn(HttpMethod.GET, "/v1/unrelated-parties", 409));
+        rows.put("GET " + report, () -> expectOwn(HttpMethod.GET, report, 200));
     }
 
     private void emergency() {

@@ -127,7 +127,7 @@ public final class RouteAccessCheck {
 
     private String peerToken(Service service) {
         Set<String> scopes = new HashSet<>(LocalTokenScopes.ALL);
-        scopes.addAll(List.of("attachments:read", "emergencies:write"));
+        scopes.addAll(List.of("admissions:write", "attachments:read", "emergencies:write"));
         return service == Service.NOTIFICATION
                 ? issuer.notificationToken(peer, SUBJECT, scopes)
                 : issuer.tokenAt(own, peer, SUBJECT, scopes);

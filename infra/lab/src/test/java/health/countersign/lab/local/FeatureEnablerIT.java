@@ -42,7 +42,7 @@ class FeatureEnablerIT {
                     .satisfiesExactly(
                             warning -> assertThat(warning).contains("too few recovery keys", "consortium amend"),
                             first -> assertThat(first).contains("attachments").doesNotContain("relationships"),
-                            second -> assertThat(second).endsWith("features relationships"));
+                            second -> assertThat(second).endsWith("features admission, relationships"));
             assertThat(String.join("\n", reports)).contains(ProtocolFeature.supportedNames());
         }
     }

@@ -197,7 +197,7 @@ class ConsortiumUpgradeIT {
     }
 
     private void enableRelationships() {
-        assertThat(consortiumStatus()).contains("not enabled: relationships.");
+        assertThat(consortiumStatus()).contains("not enabled: admission, relationships.");
         consortium.amend("ward", "", "clinic");
         consortium.awaitVersion("clinic");
         assertThat(consortiumStatus()).doesNotContain("not enabled");

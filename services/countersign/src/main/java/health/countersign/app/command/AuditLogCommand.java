@@ -18,5 +18,10 @@ import picocli.CommandLine.Command;
             "2:Invalid usage.",
             "3:Cannot read the audit log or reach the service."
         },
-        subcommands = {VerifyAuditLogCommand.class, UnclaimedCitationsCommand.class, EmergencyReviewCommand.class})
+        subcommands = {
+            VerifyAuditLogCommand.class,
+            UnclaimedCitationsCommand.class,
+            UnfollowedAdmissionsCommand.class,
+            EmergencyReviewCommand.class
+        })
 public final class AuditLogCommand extends CommandGroup {}

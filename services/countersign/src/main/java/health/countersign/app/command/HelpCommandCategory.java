@@ -11,7 +11,8 @@ import picocli.CommandLine.Help;
 public enum HelpCommandCategory {
     EVALUATORS("Try and test on one machine", "up demo cluster load"),
     INTEGRATORS(
-            "For integrators and records staff", "submit card history status watch messages handover erasure token"),
+            "For integrators and records staff",
+            "submit card history status watch messages handover parties erasure token"),
     AUDITORS("For auditors", "export verify reads"),
     OPERATORS("For operators", "consortium profile keys topics run backup restore missing-data install-rxnorm");
 

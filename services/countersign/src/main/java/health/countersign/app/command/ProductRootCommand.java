@@ -6,6 +6,7 @@ import health.countersign.app.command.card.ErasureCommand;
 import health.countersign.app.command.card.ExportPackCommand;
 import health.countersign.app.command.card.HandoverCommand;
 import health.countersign.app.command.card.HistoryCommand;
+import health.countersign.app.command.card.PartiesCommand;
 import health.countersign.app.command.card.ShowCardCommand;
 import health.countersign.app.command.card.SubmitCommand;
 import health.countersign.app.command.card.WatchCommand;
@@ -35,6 +36,7 @@ public final class ProductRootCommand extends RootCommand {
                 HistoryCommand.class,
                 MessagesCommand.class,
                 HandoverCommand.class,
+                PartiesCommand.class,
                 ProfileCommand.class,
                 ErasureCommand.class,
                 WatchCommand.class,

@@ -1,12 +1,5 @@
 package health.countersign.app.command;
 
-import health.countersign.app.command.option.ServiceCommand;
-import health.countersign.app.console.Console;
-import health.countersign.app.console.ExitCode;
-import health.countersign.client.Response;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.time.Instant;
 import picocli.CommandLine.Command;
 
 /**
@@ -25,38 +18,8 @@ import picocli.CommandLine.Command;
             "2:Invalid usage.",
             "3:Cannot reach the service."
         })
-public final class UnclaimedCitationsCommand extends ServiceCommand {
-    private static final int PAGE_SIZE = 999;
-
-    @Override
-    protected int run(Console console) {
-        long last = 0;
-        long listed = 0;
-        JsonArray page;
-        do {
-            String path = "/v1/reads/unclaimed?limit=%d&after=%d".formatted(PAGE_SIZE, last);
-            Response reply = caller.call(api -> api.get(path));
-            page = reply.json().getJsonArray("reads");
-            for (Object each : page) {
-                JsonObject read = (JsonObject) each;
-                console.line(line(read));
-                last = read.getLong("number");
-            }
-            listed += page.size();
-        } while (page.size() == PAGE_SIZE);
-        console.line("%,d citations without a claim".formatted(listed));
-        return ExitCode.OK;
-    }
-
-    private static String line(JsonObject read) {
-        return "%s  %s (%s)  card %s  %s  %s"
-                .formatted(
-                        Instant.ofEpochMilli(read.getLong("at")),
-                        read.getString("organization"),
-                        read.getString("subject"),
-                        read.getString("card"),
-                        read.getString("what"),
-                        read.getString("reason", ""))
-                .stripTrailing();
+public final class UnclaimedCitationsCommand extends AuditReportCommand {
+    public UnclaimedCitationsCommand() {
+        super("/v1/reads/unclaimed", "citations without a claim");
     }
 }

@@ -80,7 +80,7 @@ class AmendingTest {
     @Test
     void firstAmendmentMustComeFirstAndNeedsAllSignatures() throws IOException {
         refoundWithoutFeatures();
-        assertStatusShows("Protocol features that are not enabled: attachments, ");
+        assertStatusShows("Protocol features that are not enabled: admission, attachments, ");
         for (String change : List.of(
                 "--new-keys",
                 "--seal any(role:medical)",
@@ -214,8 +214,8 @@ class AmendingTest {
 
         assertThat(service.epoch().version()).isEqualTo(3);
         assertThat(service.epoch().features()).isEqualTo(released);
-        String missing = "authorization, checks, compression, confidential-claims, directory, large-claims,"
-                + " relationships, relocation, restrictions, roles";
+        String missing = "admission, authorization, checks, compression, confidential-claims, directory,"
+                + " large-claims, relationships, relocation, restrictions, roles";
         assertStatusShows("Protocol features that are not enabled: " + missing);
         as("clinic", "amend --withheld-entries hide").is(ExitCode.USAGE, "enabled the protocol feature 'restrictions'");
         String enabling = as("clinic", "amend")

@@ -64,7 +64,8 @@ class FoundingApartTest {
     @Test
     void draftWithoutProtocolFeaturesIsNotSigned() throws IOException {
         JsonObject file = new JsonObject(read(draft));
-        file.getJsonObject("draft").getJsonObject("document").put("v", 1).remove("forms");
+        JsonObject document = file.getJsonObject("draft").getJsonObject("document");
+        document.put("v", 1).getMap().keySet().removeAll(List.of("forms", "sharing", "partners"));
         Files.writeString(draft, file.encode());
         fingerprint = run("sign", root.resolve("ward"), draft)
                 .is(1, "Protocol features: none")

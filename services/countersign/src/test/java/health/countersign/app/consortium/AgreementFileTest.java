@@ -8,10 +8,14 @@ import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.founding.AgreementFormatter;
 import health.countersign.consortium.founding.FoundingException;
 import health.countersign.consortium.keys.FoundingTerms;
+import health.countersign.consortium.keys.PlannedFoundingMember;
 import health.countersign.domain.ConsortiumDocument;
+import health.countersign.domain.Role;
 import health.countersign.domain.Section;
+import health.countersign.domain.SharingTerm;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +42,40 @@ class AgreementFileTest {
         assertThat(agreement.founders()).hasSize(3);
         assertThat(agreement.sections().get(Section.IDENTITY).policy().text()).isEqualTo("any(role:medical)");
         assertThat(agreement.sealPolicy().text()).isEqualTo("2 of (lab, ward, desk)");
+    }
+
+    @Test
+    void needsOnlyWhatDiffersFromTheDefaults() throws Exception {
+        List<PlannedFoundingMember> members = FoundingTerms.localExample().founders();
+        FoundingTerms defaults = FoundingTerms.withDefaults("valley", members, "valley-1");
+        Path file = write("""
+                {"id": "valley", "sharing": "consent",
+                 "sections": {"medical": {"policy": "all(role:medical)"}, "insurance": null}}""");
+
+        FoundingTerms terms = AgreementFileReader.read(file, members, id -> id + "-1");
+
+        assertThat(terms.sharing()).contains(SharingTerm.CONSENT);
+        assertThat(terms.sections())
+                .doesNotContainKey(Section.INSURANCE)
+                .containsEntry(Section.CONSENT, defaults.sections().get(Section.CONSENT));
+        assertThat(terms.sections().get(Section.MEDICAL).policy().text()).isEqualTo("all(role:medical)");
+        assertThat(terms.sections().get(Section.MEDICAL).readers()).containsExactly(Role.MEDICAL);
+        assertThat(AgreementFileReader.read(write("{\"id\": \"valley\"}"), members, id -> id + "-1"))
+                .isEqualTo(defaults);
+    }
+
+    @Test
+    void emptyPartnersStillShareAllCardsWithAllMembers() throws Exception {
+        Path file = write(AGREEMENT.replace("\"lanes\"", "\"partners\": {}, \"lanes\""));
+
+        assertThat(AgreementFileReader.read(file).sharing()).isEmpty();
+    }
+
+    @Test
+    void errorForUnknownSharingTermListsTheChoices() throws Exception {
+        Path file = write(AGREEMENT.replace("\"lanes\"", "\"sharing\": \"all\", \"lanes\""));
+
+        assertThatThrownBy(() -> AgreementFileReader.read(file)).hasMessageContainingAll("/sharing", "'treatment'");
     }
 
     @Test

@@ -11,10 +11,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /** The review rules of all members of an {@link InMemoryConsortium}, and a signer that applies them. */
-final class DefaultRuleFixture {
+public final class DefaultRuleFixture {
     private DefaultRuleFixture() {}
 
-    static RuleSet rules() {
+    public static RuleSet rules() {
         RuleSettings settings = RuleSettings.defaults();
         return RuleSet.of(settings, SharedRuleCatalog.all(settings));
     }

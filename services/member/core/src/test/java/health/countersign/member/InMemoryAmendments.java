@@ -7,8 +7,10 @@ import health.countersign.domain.ConsortiumVersion;
 import health.countersign.domain.LedgerTransactionPosition;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.SectionAccessRules;
+import health.countersign.domain.SharingTerm;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.store.ledger.EpochTable;
 import java.util.List;
@@ -27,18 +29,30 @@ public final class InMemoryAmendments {
         Map<OrganizationId, Organization> next = new TreeMap<>();
         members.forEach(member -> next.put(member.id(), member));
         return new ConsortiumDocument(
-                new ConsortiumVersion(before.version().id(), before.version().version() + 1),
-                Optional.of(before.hash()),
-                before.lanes(),
-                List.copyOf(next.values()),
-                sections,
-                FoundingTerms.majority(next.keySet()),
-                before.ledger(),
-                Map.of());
+                        new ConsortiumVersion(
+                                before.version().id(), before.version().version() + 1),
+                        Optional.of(before.hash()),
+                        before.lanes(),
+                        List.copyOf(next.values()),
+                        sections,
+                        FoundingTerms.majority(next.keySet()),
+                        before.ledger(),
+                        Map.of())
+                .withSharing(before.sharing());
     }
 
     public static Amendment of(ConsortiumDocument document, List<String> features) {
         return new Amendment(document, Optional.empty(), features, List.of(), List.of());
+    }
+
+    /** Applies an amendment that sets the sharing term, and enables all features. */
+    public static void setSharing(InMemoryConsortium consortium, SharingTerm term) {
+        ConsortiumDocument before = consortium.member("hospital-a").self().document();
+        ConsortiumDocument next =
+                next(before, before.organizations().stream(), before.sections()).withSharing(Optional.of(term));
+        Amendment amendment = of(next, List.copyOf(ProtocolFeature.supportedNames()));
+        before.organizations()
+                .forEach(member -> enter(consortium.member(member.id().value()), amendment));
     }
 
     /** Starts the amendment's epoch on all lanes of one organization. */

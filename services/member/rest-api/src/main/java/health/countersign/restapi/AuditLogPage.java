@@ -46,14 +46,11 @@ record AuditLogPage(Caller caller, long after, int limit, Optional<Boolean> writ
                 loggedAccess -> row(loggedAccess, policy.redact(loggedAccess.event())));
     }
 
-    /**
-     * Renders a page of the "unclaimed access" report, which covers all cards. The report lists each case in which an
-     * organization fetched proof of a treatment but never submitted an insurance claim afterward.
-     */
-    ApiResponse unclaimed(List<LoggedAccess> page) {
+    /** Renders a page of a report that covers all cards. */
+    ApiResponse report(String path, List<LoggedAccess> page) {
         return page(
                 page,
-                "/v1/reads/unclaimed",
+                path,
                 loggedAccess -> row(loggedAccess, loggedAccess.event())
                         .put("card", loggedAccess.event().card().value()));
     }

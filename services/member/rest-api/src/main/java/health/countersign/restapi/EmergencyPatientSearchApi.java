@@ -17,7 +17,6 @@ import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.JsonBodyParser;
-import health.countersign.platform.http.ProblemException;
 import health.countersign.store.audit.AuditAction;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
@@ -78,11 +77,10 @@ final class EmergencyPatientSearchApi {
         boolean own = callers.isOwn(caller);
         JsonBodyParser.requireJson(context);
         PatientQuery query = PatientQuery.parse(JsonBodyParser.bytes(context));
-        Optional<Duration> wait = own
-                ? users.acquire(caller.subject())
-                : organizations.acquire(caller.organization().value());
-        if (wait.isPresent()) {
-            throw tooManyQueries(context, wait.get());
+        if (own) {
+            users.require(context, caller.subject());
+        } else {
+            organizations.require(context, caller.organization().value());
         }
         search(query, caller, ReadModelReadyGate.isBehind(context), Cancellation.of(context))
                 .map(result -> own ? result.toClinician() : result.toService())
@@ -125,17 +123,5 @@ final class EmergencyPatientSearchApi {
         return epoch.members().stream()
                 .filter(member -> !member.equals(self.id()) && epoch.document().writes(member, Section.IDENTITY))
                 .toList();
-    }
-
-    private static ProblemException tooManyQueries(RoutingContext context, Duration wait) {
-        long seconds = wait.toSeconds() + 1;
-        context.response().putHeader("retry-after", Long.toString(seconds));
-        return new ProblemException(
-                        429,
-                        "too-many-queries",
-                        "Too many patient queries",
-                        "The rate limit for patient queries has been reached. Try again in %d seconds."
-                                .formatted(seconds))
-                .asRetryable();
     }
 }

@@ -2,6 +2,7 @@ package health.countersign.restapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.ledger.Ledger;
+import health.countersign.member.admission.PatientLookupService;
 import health.countersign.member.amendment.EpochStartRequester;
 import health.countersign.member.api.Capability;
 import health.countersign.member.api.SharedApiDependencies;
@@ -37,7 +38,10 @@ public record MemberApiRouter(
 
     /** The clients for the services of other organizations. */
     public record RemoteClients(
-            RemoteAuditLogClient reads, RemoteEmergencyAccessClient emergencies, PatientQueryClient patientQueries) {}
+            RemoteAuditLogClient reads,
+            RemoteEmergencyAccessClient emergencies,
+            PatientQueryClient patientQueries,
+            PatientLookupService lookups) {}
 
     /** Returns the OpenAPI document of all REST endpoints, including those of capabilities. */
     public static ObjectNode document() {
@@ -47,6 +51,7 @@ public record MemberApiRouter(
                 "reports.yaml",
                 "consortium.yaml",
                 "emergencies.yaml",
+                "admissions.yaml",
                 "billing.yaml",
                 "authorizations.yaml",
                 "checks.yaml",
@@ -94,17 +99,29 @@ public record MemberApiRouter(
         new AmendmentActivationApi(self, store, amendments).mount(router);
         new LedgerCopyApi(self, store).mount(router);
         new ErasureApi(self, store, pipeline.submitter(), clock, reports, auditor).mount(router);
-        EmergencyCallerPolicy callers = new EmergencyCallerPolicy(self);
-        new EmergencyApi(self, store, pipeline.submitter(), remote.emergencies(), auditor, callers).mount(router);
-        new EmergencyPatientSearchApi(self, store, remote.patientQueries(), auditor, clock, callers).mount(router);
-        new CardEmergenciesApi(self, store, auditor).mount(router);
-        new EmergencyReviewApi(self, store, auditor).mount(router);
+        mountEmergencies(router);
         new OwnCopyErasureApi(self, store, clock, auditor).mount(router);
-        new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor).mount(router);
+        new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor, remote.lookups()).mount(router);
+        new PatientLookupApi(remote.lookups(), auditor, clock).mount(router);
+        new AdmissionApi(context).mount(router);
+        new UnrelatedPartiesApi(self, store, auditor).mount(router);
         new FailedChangesApi(self, store, reports, auditor).mount(router);
         new MissingDataApi(self, store, auditor).mount(router);
         new GatewayMessagesApi(self, gateway).mount(router);
         new PeerAttachmentDownloadApi(self, store, context.files()).mount(router);
+    }
+
+    private void mountEmergencies(Router router) {
+        LocalMember self = context.self();
+        StoreExecutor store = context.store();
+        AccessAuditor auditor = context.auditor();
+        EmergencyCallerPolicy callers = new EmergencyCallerPolicy(self);
+        new EmergencyApi(self, store, context.pipeline().submitter(), remote.emergencies(), auditor, callers)
+                .mount(router);
+        new EmergencyPatientSearchApi(self, store, remote.patientQueries(), auditor, context.clock(), callers)
+                .mount(router);
+        new CardEmergenciesApi(self, store, auditor).mount(router);
+        new EmergencyReviewApi(self, store, auditor).mount(router);
     }
 
     private ProofApi proofApi() {

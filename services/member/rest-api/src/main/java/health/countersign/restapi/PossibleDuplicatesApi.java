@@ -8,6 +8,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.member.access.ApiScopes;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.admission.PatientLookupService;
 import health.countersign.member.api.CardReadPolicy;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
@@ -45,10 +46,15 @@ import java.util.stream.Stream;
  * The endpoints for reviewing possible duplicate patients. Staff can list pairs of similar cards, and record whether
  * both cards belong to the same patient.
  */
-record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter submitter, AccessAuditor auditor) {
+record PossibleDuplicatesApi(
+        LocalMember self,
+        StoreExecutor store,
+        Submitter submitter,
+        AccessAuditor auditor,
+        PatientLookupService lookups) {
     private record Listing(ObjectNode body, List<CardId> cards) {}
 
-    private record DecisionRequest(List<CardId> cards, SamePatientDecision decision) {}
+    private record DecisionRequest(List<CardId> cards, SamePatientDecision decision, boolean consent) {}
 
     void mount(Router router) {
         router.get("/v1/possible-duplicates").handler(this::list);
@@ -90,11 +96,11 @@ record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter su
         return new Page(items, Optional.empty());
     }
 
-    private static Listing render(SqlSession session, Page page) {
+    private Listing render(SqlSession session, Page page) {
         List<PatientMatchReviewQueue.Item> items = page.items();
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         ArrayNode pairs = body.putArray("pairs");
-        items.forEach(item -> pairs.add(new PatientComparisonRenderer(session).of(item)));
+        items.forEach(item -> pairs.add(new PatientComparisonRenderer(self.epoch(), session).of(item)));
         page.next().ifPresent(next -> body.put("next", next.text()));
         return new Listing(
                 body,
@@ -109,15 +115,26 @@ record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter su
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         JsonBodyParser.fields(context)
                 .map(PossibleDuplicatesApi::read)
-                .compose(request -> store.read(session -> new SamePatientDecisionPlanner(self, session)
-                                .decide(request.cards().get(0), request.cards().get(1), request.decision()))
-                        .compose(changes -> auditor.record(caller, request.cards(), "identity decision", purpose)
-                                .compose(v ->
-                                        submit(changes, auditor.forWrites(caller, purpose), RequestSpan.of(context)))))
+                .compose(request -> store.read(session -> lookups.findRemote(
+                                session, request.cards().get(0), request.cards().get(1)))
+                        .compose(remote -> remote.isEmpty()
+                                ? decideOnOwnCards(request, caller, purpose, RequestSpan.of(context))
+                                : auditor.record(caller, remote.get().card(), "identity decision", purpose)
+                                        .compose(_ ->
+                                                lookups.decide(remote.get(), request.decision(), request.consent()))
+                                        .map(List.<String>of())))
                 .compose(changes -> ApiResponse.json(
                                 202, JsonObject.of("changes", changes).toBuffer())
                         .send(context))
                 .onFailure(context::fail);
+    }
+
+    private Future<List<String>> decideOnOwnCards(
+            DecisionRequest request, Caller caller, Optional<String> purpose, RequestSpan span) {
+        return store.read(session -> new SamePatientDecisionPlanner(self, session)
+                        .decide(request.cards().get(0), request.cards().get(1), request.decision()))
+                .compose(changes -> auditor.record(caller, request.cards(), "identity decision", purpose)
+                        .compose(v -> submit(changes, auditor.forWrites(caller, purpose), span)));
     }
 
     private Future<List<String>> submit(List<Submission> changes, WriteAuditor writes, RequestSpan span) {
@@ -134,10 +151,11 @@ record PossibleDuplicatesApi(LocalMember self, StoreExecutor store, Submitter su
     private static DecisionRequest read(StrictObjectReader fields) {
         List<CardId> cards = fields.values("cards", CardId::new);
         SamePatientDecision decision = fields.value("decision", SamePatientDecision::of);
+        boolean consent = fields.has("consent") && fields.bool("consent");
         fields.end();
         if (cards.size() != 2 || cards.get(0).equals(cards.get(1))) {
             throw fields.malformed("cards", "'cards' must be the ids of two different cards");
         }
-        return new DecisionRequest(cards, decision);
+        return new DecisionRequest(cards, decision, consent);
     }
 }

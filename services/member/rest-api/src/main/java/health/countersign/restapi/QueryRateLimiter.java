@@ -1,5 +1,7 @@
 package health.countersign.restapi;
 
+import health.countersign.platform.http.ProblemException;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,5 +38,20 @@ final class QueryRateLimiter {
         }
         expiries.addLast(now.plus(window));
         return Optional.empty();
+    }
+
+    /** Counts a request, or fails with 429 and the header {@code Retry-After} if the client has reached its limit. */
+    void require(RoutingContext context, String client) {
+        acquire(client).ifPresent(wait -> {
+            long seconds = wait.toSeconds() + 1;
+            context.response().putHeader("retry-after", Long.toString(seconds));
+            throw new ProblemException(
+                            429,
+                            "too-many-queries",
+                            "Too many patient queries",
+                            "The rate limit for patient queries has been reached. Try again in %d seconds."
+                                    .formatted(seconds))
+                    .asRetryable();
+        });
     }
 }

@@ -8,6 +8,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Section;
 import health.countersign.member.access.ApiScopes;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.admission.UnfollowedAdmissionFinder;
 import health.countersign.member.api.CardReadPolicy;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.api.RequestParameterParser;
@@ -31,6 +32,8 @@ import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.restapi.CardResponseWriter.Attachments;
 import health.countersign.restapi.CardResponseWriter.Part;
 import health.countersign.store.audit.AuditLogTable;
+import health.countersign.store.audit.AuditLogTable.LoggedAccess;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.MissingContentTable;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
@@ -67,7 +70,18 @@ record ReadApi(
         router.get("/v1/cards/:card/proposals")
                 .handler(context -> card(context, "proposals", cards::proposals, Attachments.SIGNED));
         router.get("/v1/cards/:card/reads").handler(this::reads);
-        router.get("/v1/reads/unclaimed").handler(this::unclaimed);
+        router.get("/v1/reads/unclaimed")
+                .handler(context -> auditReport(
+                        context,
+                        "unclaimed citations",
+                        (session, page) -> new UnbilledDisclosureFinder(self.id(), session)
+                                .find(page.after(), clock.instant(), page.limit())));
+        router.get("/v1/reads/unfollowed-admissions")
+                .handler(context -> auditReport(
+                        context,
+                        "unfollowed admissions",
+                        (session, page) -> new UnfollowedAdmissionFinder(session)
+                                .find(page.after(), clock.instant(), page.limit())));
         router.get("/v1/proposals/:change").handler(this::proposal);
     }
 
@@ -224,22 +238,23 @@ record ReadApi(
                 .onFailure(context::fail);
     }
 
-    private void unclaimed(RoutingContext context) {
+    /** Responds with a page of a report on the audit log entries of all cards. */
+    private void auditReport(
+            RoutingContext context, String name, BiFunction<SqlSession, AuditLogPage, List<LoggedAccess>> finder) {
         Caller caller = BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         AuditLogPage page = AuditLogPage.of(context);
-        store.read(session -> new UnbilledDisclosureFinder(self.id(), session)
-                        .find(page.after(), clock.instant(), page.limit()))
+        store.read(session -> finder.apply(session, page))
                 .compose(found -> auditor.record(
                                 caller,
                                 found.stream()
                                         .map(loggedAccess ->
                                                 loggedAccess.event().card())
                                         .collect(Collectors.toSet()),
-                                "unclaimed citations",
+                                name,
                                 purpose)
                         .map(found))
-                .compose(found -> page.unclaimed(found).send(context))
+                .compose(found -> page.report(context.normalizedPath(), found).send(context))
                 .onFailure(context::fail);
     }
 

@@ -1072,7 +1072,8 @@ paths:
         Records a user's decision on both cards, where it applies to all organizations. The decision `same` links the
         cards, or confirms a link that another organization created. The decision `different` removes the links between
         the cards and stops the duplicate warnings. A later decision replaces an earlier one. This organization must be
-        a party of both cards.
+        a party of both cards, except for a pair of the kind `record-elsewhere`. For that kind, `same` asks a party of
+        the second card to admit this organization, and `changes` is empty. The cards are linked after the admission.
       security: [{token: ["cards:write"]}]
       parameters:
         - $ref: "#/components/parameters/Purpose"
@@ -1087,6 +1088,7 @@ paths:
               properties:
                 cards: {type: array, minItems: 2, maxItems: 2, items: {$ref: "#/components/schemas/CardId"}}
                 decision: {type: string, enum: [same, different]}
+                consent: {type: boolean, description: The user attests the patient's consent to an admission.}
       responses:
         "202":
           description: The decision is signed. It takes effect when its changes are committed.
@@ -1105,7 +1107,9 @@ paths:
         "403": {$ref: "#/components/responses/Forbidden"}
         "404": {$ref: "#/components/responses/NotFound"}
         "409":
-          description: "`link-needs-another-party`: an organization cannot confirm its own contradictory link."
+          description: |
+            - `link-needs-another-party`: an organization cannot confirm its own contradictory link.
+            - `admission-refused`: the parties of the second card do not admit this organization.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         default: {$ref: "#/components/responses/Problem"}
 
@@ -1412,6 +1416,148 @@ paths:
             `too-many-queries`: the rate limit has been reached. The `Retry-After` header gives the number of seconds to
             wait.
           content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/cards/{card}/lookups:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: lookUpPatient
+      tags: [Cards]
+      summary: Ask further members for a patient's other cards
+      description: |
+        Sends the demographics of the card's patient to the named members, or to all providers. The service then asks
+        to be admitted to the certain matches, and lists the others as possible duplicates. It asks the card's own
+        parties without this operation. The limit is 30 lookups per user in 10 minutes.
+      security: [{token: ["cards:write"]}]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/LookupRequest"}}}
+      responses:
+        "200":
+          description: The members have been asked.
+          content: {application/json: {schema: {$ref: "#/components/schemas/LookupOutcome"}}}
+        "409":
+          description: "`lookup-not-possible`: there is no sharing term, or the patient cannot be looked up."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "429":
+          description: "`too-many-queries`: the rate limit has been reached. See the `Retry-After` header."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/patient-lookups:
+    post:
+      operationId: matchPatientForTreatment
+      tags: [Cards]
+      summary: Find the cards of another provider's patient
+      description: |
+        Only the service of another member calls this operation. A match appears in the patient's audit log. The limit
+        is 3,000 lookups per member in 10 minutes.
+      security: [{token: ["admissions:write"]}]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/TreatmentQuery"}}}
+      responses:
+        "200":
+          description: The matching cards that the patient has not restricted.
+          content: {application/json: {schema: {$ref: "#/components/schemas/TreatmentMatches"}}}
+        "429":
+          description: "`too-many-queries`: the rate limit has been reached. See the `Retry-After` header."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/cards/{card}/admissions:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: admitProvider
+      tags: [Cards]
+      summary: Admit another provider to a card of its patient
+      description: |
+        Only the service of another member calls this operation. This party repeats the match, checks the patient's
+        restrictions, and proposes a handover that adds the provider and its offices. The limit is 600 requests per
+        member in 10 minutes.
+      security: [{token: ["admissions:write"]}]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/TreatmentQuery"}}}
+      responses:
+        "202":
+          description: The handover is proposed, or the provider is a party already.
+          content:
+            application/json:
+              schema: {type: object, required: [card], properties: {card: {$ref: "#/components/schemas/CardId"}}}
+        "409":
+          description: "`admission-refused`: a person must decide, or the Patients contradict each other."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "429":
+          description: "`too-many-queries`: the rate limit has been reached. See the `Retry-After` header."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/unrelated-parties:
+    get:
+      operationId: listUnrelatedParties
+      tags: [Cards]
+      summary: List the plans and offices that have nothing to do with a card's patient
+      description: |
+        Examines the cards that this organization has created. A page can be empty even though more pages follow, so
+        continue until the response has no `next`.
+      security: [{token: ["cards:read"]}]
+      parameters:
+        - name: after
+          in: query
+          description: The value of `next` from the previous page.
+          schema: {$ref: "#/components/schemas/CardId"}
+        - $ref: "#/components/parameters/Purpose"
+      responses:
+        "200":
+          description: A page of cards.
+          content: {application/json: {schema: {$ref: "#/components/schemas/UnrelatedParties"}}}
+        "409":
+          description: "`sharing-term-missing`: the consortium has no sharing term."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "400": {$ref: "#/components/responses/Malformed"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/Forbidden"}
+        default: {$ref: "#/components/responses/Problem"}
+
+  /v1/reads/unfollowed-admissions:
+    get:
+      operationId: listUnfollowedAdmissions
+      tags: [Cards]
+      summary: List the admitted providers that have recorded no care
+      description: |
+        Returns the admissions that this organization granted more than 30 days ago to a provider that has written no
+        clinical entry on that card or on its own. The audit log records the request as a read of each listed card.
+      security: [{token: ["cards:read"]}]
+      parameters:
+        - name: after
+          in: query
+          description: Returns only the admissions that follow the one with this `number`.
+          schema: {type: string, pattern: '^[0-9]{1,18}$'}
+        - name: limit
+          in: query
+          description: The maximum page size.
+          schema: {type: integer, minimum: 1, maximum: 999}
+        - $ref: "#/components/parameters/Purpose"
+      responses:
+        "200":
+          description: A page of admissions, oldest first.
+          headers: {Link: {$ref: "#/components/headers/Link"}}
+          content: {application/json: {schema: {$ref: "#/components/schemas/ReadList"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/Forbidden"}

@@ -252,7 +252,8 @@ ReadList:
           action:
             description: The kind of action.
             type: string
-            enum: [read, write, consent, link, handover, erasure, emergency, emergency-search, log-request]
+            enum: [read, write, consent, link, handover, erasure, emergency, emergency-search, treatment-search,
+              admission, log-request]
           actor:
             description: The capacity in which the subject acted. Entries that an earlier release wrote do not have it.
             type: string
@@ -294,7 +295,8 @@ NamelessReads:
           action:
             description: The kind of action.
             type: string
-            enum: [read, write, consent, link, handover, erasure, emergency, emergency-search, log-request]
+            enum: [read, write, consent, link, handover, erasure, emergency, emergency-search, treatment-search,
+              admission, log-request]
           actor:
             description: The capacity in which the subject acted. Entries that an earlier release wrote do not have it.
             type: string

@@ -263,8 +263,9 @@ Flags:
     - `no-longer-reader`: the consent that let this organization read the card has ended. This service does not have
       newer entries.
     - `erased`: the content that was written to `section` before `change` has been erased.
-    - `excluded`, `opted-out`, `emergency-ended`: the card is locked for this reason. Apart from the Patient and the
-      Consents, the service returns only entries that this organization wrote, and its own claims with their payments.
+    - `excluded`, `opted-out`, `emergency-ended`, `admission-revoked`: the card is locked for this reason. Apart from
+      the Patient and the Consents, the service returns only entries that this organization wrote, and its own claims
+      with their payments.
     - `sharing-paused`: a patient's restriction applies to a party, so new entries cannot be added, except the
       responses and payments for earlier claims.
     - `entries-withheld`: this card or a linked card has restricted entries that this organization cannot read.
@@ -275,6 +276,7 @@ Flags:
     - `link-contradictory`: an earlier release linked cards whose Patients contradict each other, and those cards are
       read as one record.
     - `possibly-same-person`: another card may belong to the same person.
+    - `record-elsewhere`: a card that is not shared with this organization may belong to the same person.
     - `entry-not-stored`: this organization imported a clinical entry for this card, and the entry was not stored.
     - Any other code: a change failed verification, so the service ignores the change and does not show it.
   type: array
@@ -475,14 +477,17 @@ PossibleDuplicates:
           kind:
             description: |
               - `possible-duplicate`: the Patients are similar, and the cards are not linked.
+              - `record-elsewhere`: a lookup has found the second card, which is not shared with this organization.
               - `unconfirmed-link`: the Patients contradict each other, so the link has no effect yet.
               - `contradictory-link`: the Patients contradict each other, but the link predates link reviews and is in effect.
             type: string
-            enum: [possible-duplicate, unconfirmed-link, contradictory-link]
+            enum: [possible-duplicate, record-elsewhere, unconfirmed-link, contradictory-link]
           score: {type: number, minimum: 0, maximum: 1, description: The match score of the two Patients.}
           reasons: {type: array, items: {type: string}}
           patients:
-            description: One FHIR Patient from each card, in the order of `cards`.
+            description: One FHIR Patient from each card, in the order of `cards`. `record-elsewhere` has only the first.
             type: array
             items: {type: object, additionalProperties: true}
           linkedBy: {type: array, items: {type: string}, description: The organizations that created the link.}
+          provider: {type: string, description: "For `record-elsewhere`, the member that created the second card."}
+          needsConsent: {type: boolean, description: "For `record-elsewhere`, whether `same` needs `consent: true`."}

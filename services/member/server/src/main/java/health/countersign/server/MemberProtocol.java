@@ -32,6 +32,7 @@ import health.countersign.member.readmodel.StaleProposalExpirer;
 import health.countersign.member.readmodel.StartupEndOffsets;
 import health.countersign.member.report.FindingCatalog;
 import health.countersign.member.report.ProposalStatusRenderer;
+import health.countersign.member.restriction.RescueScheduler;
 import health.countersign.member.restriction.RestrictionChangeProposer;
 import health.countersign.member.restriction.StoredRefusalScanner;
 import health.countersign.member.reviewer.BrokerTimeRequestResponder;
@@ -229,6 +230,7 @@ final class MemberProtocol {
         BooleanSupplier caughtUp = this::isCaughtUp;
         failedProposalRetryScheduler.start(periodicTasks);
         new RestrictionChangeProposer(self, store, submitter, dependencies.clock()).start(periodicTasks, caughtUp);
+        new RescueScheduler(self, store, submitter, dependencies.clock()).start(periodicTasks, caughtUp);
         new DirectorySharingTask(self, store, submitter, dependencies.clock()).start(periodicTasks, caughtUp);
     }
 

@@ -7,6 +7,9 @@ import health.countersign.fhirapi.FhirContext;
 import health.countersign.fhirapi.FhirSettings;
 import health.countersign.ledger.Ledger;
 import health.countersign.member.access.ApiScopes;
+import health.countersign.member.admission.AdmissionClient;
+import health.countersign.member.admission.AdmissionTask;
+import health.countersign.member.admission.PatientLookupService;
 import health.countersign.member.api.Capability;
 import health.countersign.member.api.ReadModelReadyGate;
 import health.countersign.member.api.SharedApiDependencies;
@@ -98,8 +101,11 @@ final class MemberServiceRuntime {
         ClinicalCapability clinical =
                 new ClinicalCapability(fhir, signIn.cdsClients(), new ReadModelReadyGate(protocol.readiness()));
         ClaimsCapability claims = new ClaimsCapability(fhir);
+        PatientLookupService lookups = new PatientLookupService(
+                member.self(), member.store(), new AdmissionClient(vertx, peers), member.clock());
         return List.of(
-                restApi(dependencies, gateway, peers, claims.entryFields()),
+                restApi(dependencies, gateway, peers, lookups, claims.entryFields()),
+                new AdmissionTask(lookups, member.pipeline().submitter()),
                 claims,
                 clinical,
                 new RecordPage(member.self().id(), signIn.smart()),
@@ -116,11 +122,13 @@ final class MemberServiceRuntime {
             Dependencies dependencies,
             GatewayClient gateway,
             Optional<PeerServiceCallDependencies> peers,
+            PatientLookupService lookups,
             EntryFieldSource entryFields) {
         MemberApiRouter.RemoteClients remote = new MemberApiRouter.RemoteClients(
                 new RemoteAuditLogClient(vertx, peers, ApiScopes.READS),
                 new RemoteEmergencyAccessClient(vertx, peers, ApiScopes.EMERGENCY),
-                new PatientQueryClient(vertx, peers, ApiScopes.EMERGENCY));
+                new PatientQueryClient(vertx, peers, ApiScopes.EMERGENCY),
+                lookups);
         return new MemberApiRouter(
                 member,
                 remote,

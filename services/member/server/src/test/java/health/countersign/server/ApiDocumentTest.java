@@ -44,6 +44,6 @@ class ApiDocumentTest {
         SubmissionComponents pipeline = new SubmissionComponents(null, null);
         SharedApiDependencies context = new SharedApiDependencies(self, null, pipeline, null, null, null, null, null);
         return new MemberApiRouter(
-                context, new MemberApiRouter.RemoteClients(null, null, null), null, null, null, null, null);
+                context, new MemberApiRouter.RemoteClients(null, null, null, null), null, null, null, null, null);
     }
 }

@@ -46,6 +46,7 @@ class QueryPlanIT extends MemberApiTestBase {
             "loose_files",
             "restriction_checks",
             "claim_checks",
+            "patient_lookups",
             "check_tasks",
             "stale_receivable_cards",
             "export_jobs",
@@ -55,6 +56,7 @@ class QueryPlanIT extends MemberApiTestBase {
             "erased_sections",
             "erased_copies",
             "faults",
+            "revoked_admissions",
             // The results of subqueries, whose own steps are checked.
             "pairs",
             "block",

@@ -14,6 +14,7 @@ import health.countersign.store.bulk.GroupTable;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ImportGapTable;
+import health.countersign.store.entry.RemoteMatchTable;
 import health.countersign.store.erased.ErasedCopyTable;
 import health.countersign.store.erased.ErasedCopyTable.ErasedCopy;
 import health.countersign.store.erased.ErasedDataRegistry;
@@ -195,10 +196,11 @@ record ErasureTombstoneWriter(SqlSession session) {
                 });
     }
 
-    /** Removes a card's patient from the data outside the cards: Groups, import gaps, exports and the audit log. */
+    /** Removes a card's patient from the data outside the cards, such as Groups, exports and the audit log. */
     private void redact(CardId card, ChangeId erasure, Identity identity) {
         new GroupTable(session).removeCard(card);
         new ImportGapTable(session).removeCard(card);
+        new RemoteMatchTable(session).removeCard(card);
         new ExportJobTable(session).removeCard(card);
         ErasedPatientQueryRedactor redactor = ErasedPatientQueryRedactor.ofCard(
                 card, identity.patients(), identity.identifiers().all());

@@ -55,7 +55,7 @@ public final class HandoverCommand extends ServiceCommand {
 
     @Option(
             names = "--history",
-            description = "Let all parties read the card's earlier entries."
+            description = "Let the added parties read the card's earlier entries, or all parties if none is added."
                     + " By default, new parties can read only the patient's identity and later changes.")
     private boolean history;
 

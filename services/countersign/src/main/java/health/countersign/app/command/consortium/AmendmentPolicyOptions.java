@@ -7,6 +7,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.PolicyParser;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
+import health.countersign.domain.SharingTerm;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,20 @@ final class AmendmentPolicyOptions {
                     + " them. By default, the setting is unchanged. A new consortium announces withheld entries.")
     private String withheldEntries;
 
+    @Option(
+            names = "--sharing",
+            paramLabel = "treatment|consent|partners",
+            description = "How a card gets its parties. With 'treatment', plans and providers join when the patient"
+                    + " comes to them. With 'consent', a person also attests her consent to each provider. With"
+                    + " 'partners', the partner lists alone decide.")
+    private String sharing;
+
     void addTo(AmendmentBuilder builder) {
+        if (sharing != null) {
+            ArgumentCheck.requireOneOf(
+                    "--sharing", Set.of(sharing), List.of("treatment", "consent", SharingTerm.PARTNERS));
+            builder.sharing(SharingTerm.ofChoice(sharing));
+        }
         if (withheldEntries != null) {
             ArgumentCheck.requireOneOf("--withheld-entries", Set.of(withheldEntries), List.of("announce", "hide"));
             builder.hideWithheldEntries(withheldEntries.equals("hide"));

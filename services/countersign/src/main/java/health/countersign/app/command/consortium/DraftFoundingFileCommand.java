@@ -3,6 +3,7 @@ package health.countersign.app.command.consortium;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
+import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.founding.AgreementFormatter;
 import health.countersign.consortium.founding.FoundingDraftFile;
 import health.countersign.consortium.founding.LedgerNetwork;
@@ -105,12 +106,15 @@ final class DraftFoundingFileCommand extends ConsortiumWriteCommandBase {
     /**
      * Returns the custom or the default terms.
      *
-     * @param ledgerName maps the consortium's id to the ledger name of the default terms
+     * @param ledgerName maps the consortium's id to the default name of the ledger
      */
     private FoundingTerms terms(List<MemberFile> members, UnaryOperator<String> ledgerName) {
         List<PlannedFoundingMember> founders =
                 members.stream().map(MemberFile::founder).toList();
-        return lanes.terms(agreement, () -> FoundingTerms.withDefaults(id, founders, ledgerName.apply(id)));
+        return lanes.terms(
+                agreement,
+                file -> AgreementFileReader.read(file, founders, ledgerName),
+                () -> FoundingTerms.withDefaults(id, founders, ledgerName.apply(id)));
     }
 
     /** Warns on standard error if a draft names no Tendermint chain. */

@@ -5,6 +5,7 @@ import health.countersign.app.console.ExitCode;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.ConsortiumSettingsWriter;
 import health.countersign.app.consortium.ProgramPorts;
+import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.keys.FoundingTerms;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,8 +66,10 @@ final class InitCommand extends ConsortiumWriteCommandBase {
     int execute(Console console) throws IOException {
         settings.validate();
         // The sample profile would send the claims for Medicare, Medicaid and self-pay to the insurer.
-        FoundingTerms founders =
-                lanes.terms(agreement, () -> FoundingTerms.localExample().withProfiles(Map.of()));
+        FoundingTerms founders = lanes.terms(
+                agreement,
+                AgreementFileReader::read,
+                () -> FoundingTerms.localExample().withProfiles(Map.of()));
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
         ProgramPorts localPorts = settings.ports(ConsortiumSettingsWriter.size(files, founders));
         ProgramPorts ports = services == null ? localPorts : localPorts.servicesAt(services);

@@ -4,6 +4,7 @@ import health.countersign.app.console.CommandFailure;
 import health.countersign.consortium.founding.AgreementFileReader;
 import health.countersign.consortium.keys.FoundingTerms;
 import java.nio.file.Path;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
@@ -21,10 +22,11 @@ final class LanesOption {
      * Returns the custom terms, or else the default terms with the chosen number of lanes.
      *
      * @param agreement the file with custom terms, or null
+     * @param reader reads that file
      */
-    FoundingTerms terms(Path agreement, Supplier<FoundingTerms> defaults) {
+    FoundingTerms terms(Path agreement, Function<Path, FoundingTerms> reader, Supplier<FoundingTerms> defaults) {
         if (lanes == null) {
-            return agreement == null ? defaults.get() : AgreementFileReader.read(agreement);
+            return agreement == null ? defaults.get() : reader.apply(agreement);
         }
         if (agreement != null) {
             throw CommandFailure.usage("--lanes cannot be used with --consortium; set 'lanes' in that file instead");

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Addresses a request to the payer that the {@link RelationshipResolver} finds, on a card that the payer shares.
@@ -37,7 +38,11 @@ record RequestAddresser(LocalMember self, SqlSession session, List<CardId> cards
                 .toList();
         String named = findNamed(source, coverage)
                 .orElseThrow(() -> unknown("The request's insurer is not known as a member, so nothing was sent."));
-        return insurers.stream()
+        // Under a sharing term, the plan joins the card when the request is signed.
+        Stream<OrganizationId> joining = self.epoch().sharing().stream()
+                .flatMap(_ -> self.epoch().members().stream())
+                .filter(new PayerAudience(self.epoch())::isInsurer);
+        return Stream.concat(insurers.stream(), joining)
                 .filter(member -> member.value().equals(named))
                 .findFirst()
                 .orElseThrow(
@@ -109,12 +114,12 @@ record RequestAddresser(LocalMember self, SqlSession session, List<CardId> cards
         return description;
     }
 
-    /** Returns the first card on which this organization can write to the payer. */
+    /** Returns the first card on which this organization can write to the payer, or else can add it. */
     CardId selectCard(OrganizationId payer) {
         ResourceRepository resources = new ResourceRepository(session);
         return cards.stream()
-                .filter(card -> insurersOf(card).contains(payer))
-                .min(Comparator.comparing(resources::isReadOnly))
+                .min(Comparator.comparing((CardId card) -> !insurersOf(card).contains(payer))
+                        .thenComparing(resources::isReadOnly))
                 .orElseThrow();
     }
 

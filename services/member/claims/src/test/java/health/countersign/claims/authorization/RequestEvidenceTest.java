@@ -108,7 +108,8 @@ class RequestEvidenceTest extends EvidenceTestBase {
     @Test
     void requestIsRefusedIfItCouldCommitWithoutThePayersReceipt() {
         open(A, B, OFFICE, SECOND);
-        assertThatThrownBy(() -> signRequest(A, request("q1"))).hasMessageContaining("must be another party");
+        assertThatThrownBy(() -> signRequest(A, request("q1")))
+                .hasMessageContaining("payer-unknown: The payer insurer is not a party");
 
         // In a relationship, the payer signs whatever the policy is.
         consortium.useRelationships(false);

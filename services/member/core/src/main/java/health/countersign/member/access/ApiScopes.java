@@ -29,6 +29,9 @@ public final class ApiScopes {
     /** The scope with which another organization's service requests emergency access to a card. */
     public static final String EMERGENCY = "emergencies:write";
 
+    /** The scope with which another provider's service looks up its patient, and asks to be admitted to her cards. */
+    public static final String ADMISSIONS = "admissions:write";
+
     /** The scope with which another organization's service fetches encrypted attachment files. */
     public static final String ATTACHMENTS = "attachments:read";
 

@@ -11,13 +11,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A notice that a patient's choice or the end of an emergency limits what a service has or serves of a card. */
+/** A notice that a patient's choice or the end of an access limits what a service has or serves of a card. */
 public enum PrivacyNotice {
     EXCLUDED("The patient has excluded this organization, so entries from other organizations are not included,"
             + " except this organization's claims with their responses and payments."),
     OPTED_OUT("The patient has opted out of sharing, so entries from other organizations are not included, except this"
             + " organization's claims with their responses and payments."),
     EMERGENCY_ENDED("The emergency access has ended, so entries from other organizations are not included."),
+    ADMISSION_REVOKED("The record was shared with this organization for another patient, so entries from other"
+            + " organizations are not included."),
     SHARING_PAUSED(
             "The patient has restricted sharing, so no new clinical entries or claims can be added to the card."),
     ENTRIES_WITHHELD("The record has restricted entries that this organization is not allowed to read.");
@@ -45,6 +47,7 @@ public enum PrivacyNotice {
             case EXCLUDED -> EXCLUDED;
             case OPTED_OUT -> OPTED_OUT;
             case EMERGENCY_ENDED -> EMERGENCY_ENDED;
+            case ADMISSION_REVOKED -> ADMISSION_REVOKED;
         });
     }
 

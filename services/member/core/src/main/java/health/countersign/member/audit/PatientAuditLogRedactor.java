@@ -30,7 +30,7 @@ final class PatientAuditLogRedactor {
      */
     private static final Pattern SINGLE_CARD_ACTION = Pattern.compile(
             "(card|chart|history|proposals?|reads|proof|lane|(no )?citation|emergency|erasure|withdrawal|refused"
-                    + "|answer|write|consent|link|handover|holders|warnings)"
+                    + "|answer|write|consent|link|handover|admission|holders|warnings)"
                     + "( .*)?|fhir (history|\\$everything|\\w+/[\\w.-]+)");
 
     private PatientAuditLogRedactor() {}

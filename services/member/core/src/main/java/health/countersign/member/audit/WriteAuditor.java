@@ -60,14 +60,21 @@ public record WriteAuditor(
     /** Records a change that the service has generated itself, such as the handover that carries out an exclusion. */
     public static void recordAutomatic(
             SqlSession session, OrganizationId self, Instant now, Submission submission, ChangeId change) {
+        recordAutomatic(
+                session, self, now, submission.card(), describe(action(session, submission), change), Optional.empty());
+    }
+
+    /** Records an action that the service has taken itself. */
+    public static void recordAutomatic(
+            SqlSession session, OrganizationId self, Instant now, CardId card, String what, Optional<String> purpose) {
         new AuditLogTable(session)
                 .add(new AccessEvent(
                         now.toEpochMilli(),
                         self,
                         SERVICE_SUBJECT,
-                        submission.card(),
-                        describe(action(session, submission), change),
-                        Optional.empty(),
+                        card,
+                        what,
+                        purpose,
                         Optional.of(AuditActor.SERVICE)));
     }
 

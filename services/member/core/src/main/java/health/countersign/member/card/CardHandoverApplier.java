@@ -3,15 +3,16 @@ package health.countersign.member.card;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Header;
+import health.countersign.domain.HistoryScope;
 import health.countersign.domain.Parties;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChangeTable;
-import health.countersign.store.ledger.HistoryGrantTable;
 import health.countersign.store.ledger.PartialCardTable;
 import health.countersign.store.ledger.PartialCardTable.Cause;
+import health.countersign.store.ledger.RevokedAdmissionTable;
 import health.countersign.store.proposal.TouchVersionTable;
 import java.time.Instant;
 import java.util.stream.Stream;
@@ -52,16 +53,18 @@ public record CardHandoverApplier(LocalMember self, SqlSession session, Instant 
         new CardTable(session).handOver(card, Parties.of(handover.parties()));
         PartialCardTable partial = new PartialCardTable(session);
         if (handover.parties().contains(self.id())) {
+            HistoryScope scope = HistoryScope.granted(self.epoch(), header, self.id());
             new CommittedChangeTable(session)
                     .stream(card)
                             .map(earlier -> earlier.evidence().proposal())
-                            .filter(earlier -> handover.history()
-                                    || HistoryGrantTable.isAlwaysShared(
-                                            earlier.header().section()))
+                            .filter(earlier -> scope.covers(self.epoch(), earlier.header()))
                             .forEach(new CommittedContentApplier(self, session, now)::requestIfMissing);
             Stream.of(Cause.NO_LONGER_PARTY, Cause.READER_ONLY, Cause.NO_LONGER_READER)
                     .forEach(cause -> partial.remove(card, cause));
-            if (handover.history()) {
+            if (!self.isAmong(header.parties())) {
+                new RevokedAdmissionTable(session).remove(card);
+            }
+            if (scope != HistoryScope.IDENTITY) {
                 partial.remove(card, Cause.HISTORY_NOT_SHARED);
             } else if (!self.isAmong(header.parties())) {
                 partial.add(card, Cause.HISTORY_NOT_SHARED);

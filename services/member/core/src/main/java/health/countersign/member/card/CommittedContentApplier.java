@@ -81,7 +81,9 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
             // Content that arrives after its header can hold a refusal that the header does not publish.
             new RestrictionCheckQueue(session).schedule(header.card(), now);
         }
-        markReceivables(proposal, entries.stream().map(EntryKey::type).collect(Collectors.toSet()));
+        Set<String> types = entries.stream().map(EntryKey::type).collect(Collectors.toSet());
+        markReceivables(proposal, types);
+        new PartyWorkScheduler(self, session, now).onEntries(proposal, types);
     }
 
     private void markReceivables(Proposal proposal, Set<String> types) {

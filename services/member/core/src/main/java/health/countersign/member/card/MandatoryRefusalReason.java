@@ -17,6 +17,9 @@ public enum MandatoryRefusalReason {
     PARTIES_DIFFER("The parties listed in the change differ from the card's parties."),
     HANDOVER_UNFIT("The card's parties cannot be changed as requested. Either a new party is not a consortium"
             + " member, or the new parties could not approve further changes to the card."),
+    RESCUE_UNNEEDED("The change adds a substitute to the card, but a party that approves its changes is available."),
+    APPROVERS_SILENT("The parties that must approve the new card are unavailable. Its author proposes the card again"
+            + " with a substitute."),
     FORM_NOT_AGREED("The change uses a protocol feature that the consortium has not enabled."),
     DIRECTORY_MISUSED(
             "The change puts patient data into a provider directory, erases a directory, or hides it from a member."),

@@ -43,7 +43,7 @@ public record PeerHistoryAccessPolicy(LocalMember self, SqlSession session, Card
         Set<OrganizationId> recipients = new HashSet<>();
         new CommittedChangeTable(session).find(change).ifPresent(committed -> {
             recipients.addAll(self.epoch().members(committed.evidence().header().parties()));
-            recipients.addAll(new HistoryGrantTable(session).of(committed));
+            recipients.addAll(new HistoryGrantTable(session).of(self.epoch(), committed));
         });
         return recipients;
     }
@@ -66,7 +66,8 @@ public record PeerHistoryAccessPolicy(LocalMember self, SqlSession session, Card
                 .anyMatch(parties -> self.epoch().isParty(parties, organization));
     }
 
-    private List<CommittedChange> versions(String name) {
+    /** Returns the committed changes of a structural item, latest first. */
+    List<CommittedChange> versions(String name) {
         CommittedChangeTable changes = new CommittedChangeTable(session);
         List<CommittedChange> versions = new ArrayList<>();
         Optional<CommittedChange> next = new TouchVersionTable(session)

@@ -13,6 +13,7 @@ import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.PersonMatchFinder;
 import health.countersign.store.entry.PersonMatchFinder.Person;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A clinician's search for a patient's card by demographics, in an emergency.
+ * A search for a patient's card by demographics, in an emergency or for her treatment.
  *
  * @param patient the FHIR Patient to search for. Other members receive this resource, so it holds only the elements
  *     needed for matching.
@@ -63,9 +64,22 @@ public record PatientQuery(JsonNode patient, String reason) {
     }
 
     /** Returns the request body that {@link #parse} reads. */
-    byte[] body() {
-        return FhirJsonCodec.bytes(
-                JsonNodeFactory.instance.objectNode().put("reason", reason).set("patient", patient));
+    public ObjectNode tree() {
+        return JsonNodeFactory.instance.objectNode().put("reason", reason).set("patient", patient);
+    }
+
+    /** Returns all people in this organization's read model who resemble the patient, best match first. */
+    public List<Person> candidates(SqlSession session) {
+        return new PersonMatchFinder(session).find(NormalizedPatientProfile.of(patient));
+    }
+
+    /**
+     * Returns whether a requester may learn of a person. It may not if a restriction on one of the person's cards
+     * applies to it, or if this organization's copy of the matching card is locked.
+     */
+    public static boolean isDisclosed(Person person, PeerDisclosurePolicy policy, OrganizationId requester) {
+        return !policy.isLocked(person.patient().card())
+                && cards(person).stream().noneMatch(card -> policy.isRestrictedFor(card, requester));
     }
 
     /**
@@ -76,18 +90,13 @@ public record PatientQuery(JsonNode patient, String reason) {
      */
     public record LocalSearch(PatientQueryResult result, List<CardId> matches) {}
 
-    /**
-     * Searches this organization's read model. A person is withheld from the result if a restriction on one of the
-     * person's cards applies to the requester, or if this organization's copy of the matching card is locked.
-     */
+    /** Searches this organization's read model in an emergency. */
     public LocalSearch run(PeerDisclosurePolicy policy, OrganizationId requester) {
-        List<Person> people = new PersonMatchFinder(policy.session())
-                .find(NormalizedPatientProfile.of(patient)).stream()
-                        .filter(person -> isClose(person.match()))
-                        .toList();
+        List<Person> people = candidates(policy.session()).stream()
+                .filter(person -> isClose(person.match()))
+                .toList();
         PatientQueryResult result = PatientQueryResult.combine(people.stream()
-                .filter(person -> !policy.isLocked(person.patient().card()))
-                .filter(person -> cards(person).stream().noneMatch(card -> policy.isRestrictedFor(card, requester)))
+                .filter(person -> isDisclosed(person, policy, requester))
                 .map(person -> PatientQueryResult.match(cards(person)))
                 .toList());
         return new LocalSearch(

@@ -3,6 +3,7 @@ package health.countersign.member.emergency;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.CrossOrganizationHttpClient;
 import health.countersign.platform.auth.PeerServiceCallDependencies;
+import health.countersign.rules.resource.FhirJsonCodec;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -45,7 +46,7 @@ public final class PatientQueryClient {
 
     private Future<PatientQueryResult> ask(OrganizationId member, PatientQuery query) {
         return client.filter(outbound -> outbound.hasEndpoint(member))
-                .map(outbound -> outbound.post(member, PATH, Buffer.buffer(query.body())))
+                .map(outbound -> outbound.post(member, PATH, Buffer.buffer(FhirJsonCodec.bytes(query.tree()))))
                 .orElseGet(() -> Future.failedFuture("the member's service is not listed in 'auth.outbound.services'"))
                 .compose(reply -> reply.status() == 200
                         ? parse(member, reply.body())

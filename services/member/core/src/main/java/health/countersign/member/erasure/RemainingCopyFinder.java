@@ -4,13 +4,15 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsedChange;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
+import health.countersign.domain.HistoryScope;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewScope;
 import health.countersign.member.reviewer.Reviewer;
-import health.countersign.store.ledger.HistoryGrantTable;
 import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -32,7 +34,7 @@ final class RemainingCopyFinder {
     private final Set<ChangeId> withAttachments;
     private final List<Party> parties;
     private final BitSet held = new BitSet();
-    private final BitSet alwaysShared = new BitSet();
+    private final Map<HistoryScope, BitSet> covered = new EnumMap<>(HistoryScope.class);
     private int position;
 
     /** An organization, with the changes that it was given and not given, and is not yet proven to hold. */
@@ -49,8 +51,9 @@ final class RemainingCopyFinder {
 
     /** Adds the card's next committed change, in ledger order. */
     void add(EndorsedChange change) {
-        alwaysShared.set(
-                position, HistoryGrantTable.isAlwaysShared(change.header().section()));
+        for (HistoryScope scope : HistoryScope.values()) {
+            covered.computeIfAbsent(scope, _ -> new BitSet()).set(position, scope.covers(epoch, change.header()));
+        }
         parties.forEach(party -> add(change, party));
         position++;
     }
@@ -75,14 +78,12 @@ final class RemainingCopyFinder {
         }
         header.handover()
                 .filter(handover -> handover.parties().contains(party.id()))
-                .ifPresent(handover -> share(party, handover.history()));
+                .ifPresent(_ -> share(party, HistoryScope.granted(epoch, header, party.id())));
     }
 
-    private void share(Party party, boolean withHistory) {
+    private void share(Party party, HistoryScope scope) {
         BitSet shared = (BitSet) party.notGiven().clone();
-        if (!withHistory) {
-            shared.and(alwaysShared);
-        }
+        shared.and(covered.get(scope));
         party.given().or(shared);
         party.notGiven().andNot(shared);
     }

@@ -166,9 +166,14 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
                 new KeyWrapper(epoch.document().version(), self.id(), own.get().approval());
         Organization reader = epoch.document().organization(request.reader()).orElseThrow();
         PeerHistoryAccessPolicy historyAccess = new PeerHistoryAccessPolicy(self, session, request.card());
+        // A restriction that has overtaken a handover also stops the history that the handover has granted.
+        boolean getsHistory = current
+                && !(epoch.sharing().isPresent()
+                        && CardRestrictions.forAuthor(session, request.card(), now, Set.of())
+                                .applyTo(reader.id()));
         List<List<Event>> keys = historyAccess.keyChanges(request.section()).stream()
                 .filter(
-                        current
+                        getsHistory
                                 ? keyChange -> historyAccess.grantsAccess(keyChange, reader.id())
                                 : heldAsParty(request))
                 .flatMap(keyChange -> keyRecord(keyChange, wrapper, reader).stream())

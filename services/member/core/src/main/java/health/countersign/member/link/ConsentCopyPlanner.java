@@ -3,6 +3,7 @@ package health.countersign.member.link;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.HistoryScope;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.card.ConsentCopyOrigin;
@@ -21,7 +22,6 @@ import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChangeTable;
-import health.countersign.store.ledger.HistoryGrantTable;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalTable;
@@ -232,7 +232,7 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
     private boolean isComplete(CardId card) {
         return new MissingContentTable(session)
                 .of(card).stream()
-                        .noneMatch(missing -> HistoryGrantTable.isAlwaysShared(missing.section())
+                        .noneMatch(missing -> HistoryScope.isAlwaysShared(missing.section())
                                 && missing.reason() != ContentState.DAMAGED);
     }
 

@@ -14,6 +14,8 @@ public enum IdentityWarning {
             + " Entries, including allergies, may be missing."),
     LINK_CONTRADICTORY("This record combines linked records with conflicting patient details."
             + " Some entries may belong to another person. The link must be reviewed."),
+    RECORD_ELSEWHERE("Another organization has a record that may belong to the same person. Entries, including"
+            + " allergies, may be missing."),
     POSSIBLY_SAME_PERSON("Another record may belong to the same person; this possible duplicate has not been reviewed"
             + " yet. Entries, including allergies, may be missing.");
 

@@ -5,6 +5,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CardLink;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.LinkedCardGroup;
+import health.countersign.store.entry.RemoteMatchTable;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -38,6 +39,13 @@ public record IdentityWarningFinder(SqlSession session) {
         }
         if (person.hasLink(CardLink.State.CONTRADICTORY)) {
             warnings.add(IdentityWarning.LINK_CONTRADICTORY);
+        }
+        if (person.cards().stream()
+                .flatMap(card -> new RemoteMatchTable(session).of(card).stream())
+                .anyMatch(row -> row.state() != RemoteMatchTable.State.DIFFERENT
+                        && !person.cards().contains(row.other())
+                        && !person.isDifferentFrom(row.other()))) {
+            warnings.add(IdentityWarning.RECORD_ELSEWHERE);
         }
         if (new PatientMatchReviewQueue(session).duplicates(person).findAny().isPresent()) {
             warnings.add(IdentityWarning.POSSIBLY_SAME_PERSON);

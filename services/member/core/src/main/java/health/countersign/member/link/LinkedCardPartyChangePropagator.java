@@ -11,13 +11,14 @@ import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChangeTable;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
  * Applies a handover of one card to the patient's linked cards too. The card's new parties (the organizations that
  * share it) are added to each linked card. The parties that the handover removed are removed from each linked card. All
- * other parties of a linked card stay.
+ * other parties of a linked card stay. Under a sharing term, a linked card gets only the parties that the handover has
+ * added.
  */
 public record LinkedCardPartyChangePropagator(LocalMember self, SqlSession session) {
     /**
@@ -34,18 +35,25 @@ public record LinkedCardPartyChangePropagator(LocalMember self, SqlSession sessi
     }
 
     private Optional<Submission> extend(Submission submission, Handover handover, CardId card) {
-        SortedSet<OrganizationId> next = parties(card);
-        next.removeAll(parties(submission.card()));
-        next.addAll(handover.parties());
-        boolean sharesHistory = handover.history() && hasPartyWithoutHistory(card);
-        return next.equals(parties(card)) && !sharesHistory
+        Set<OrganizationId> next = parties(card);
+        Set<OrganizationId> before = parties(submission.card());
+        next.removeIf(party -> before.contains(party) && !handover.parties().contains(party));
+        handover.parties().stream()
+                .filter(party -> self.epoch().sharing().isEmpty() || !before.contains(party))
+                .forEach(next::add);
+        // A handover that adds nobody shares the history with all parties.
+        boolean history = handover.history()
+                && (self.epoch().sharing().isEmpty()
+                        || before.containsAll(handover.parties())
+                        || !parties(card).containsAll(next));
+        return next.equals(parties(card)) && !(history && hasPartyWithoutHistory(card))
                 ? Optional.empty()
                 : Optional.of(Submission.of(
                         card,
                         submission.reason(),
                         submission.entries().get(0),
                         submission.deadline(),
-                        Optional.of(new Handover(List.copyOf(next), handover.history()))));
+                        Optional.of(new Handover(List.copyOf(next), history))));
     }
 
     private boolean hasPartyWithoutHistory(CardId card) {
@@ -57,7 +65,7 @@ public record LinkedCardPartyChangePropagator(LocalMember self, SqlSession sessi
                         .isPresent();
     }
 
-    private SortedSet<OrganizationId> parties(CardId card) {
+    private Set<OrganizationId> parties(CardId card) {
         return new TreeSet<>(
                 new CardTable(session).parties(card).map(self.epoch()::members).orElse(List.of()));
     }

@@ -3,7 +3,9 @@ package health.countersign.member.link;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SharingTerm;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PatientSimilarity;
 import health.countersign.fhir.identity.PatientSimilarityScorer;
@@ -11,20 +13,29 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CardLink;
 import health.countersign.store.entry.CardPatientReader;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.RemoteMatchTable;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.CardTable;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Renders an item of the {@link PatientMatchReviewQueue} as JSON with the Patients of both cards, so that a user can
  * compare them.
  */
-public record PatientComparisonRenderer(SqlSession session) {
+public record PatientComparisonRenderer(Epoch epoch, SqlSession session) {
     private record Comparison(CurrentResourceVersion first, CurrentResourceVersion second, PatientSimilarity match) {}
 
     public ObjectNode of(PatientMatchReviewQueue.Item item) {
         ObjectNode pair = JsonNodeFactory.instance.objectNode();
         pair.putArray("cards").add(item.card().value()).add(item.other().value());
+        Optional<RemoteMatchTable.Row> remote = new RemoteMatchTable(session)
+                .find(item.card(), item.other())
+                .filter(row -> item.link().isEmpty() && described(row.other()).isEmpty());
+        if (remote.isPresent()) {
+            return withRemote(pair, remote.get());
+        }
         Comparison best = compare(item);
         pair.put("kind", item.link().map(PatientComparisonRenderer::kind).orElse("possible-duplicate"));
         pair.put("score", best.match().score());
@@ -39,6 +50,17 @@ public record PatientComparisonRenderer(SqlSession session) {
                 .sorted()
                 .forEach(pair.putArray("linkedBy")::add);
         return pair;
+    }
+
+    /** The other Patient is not known here. Its provider lets the staff ask the patient whether she has been there. */
+    private ObjectNode withRemote(ObjectNode pair, RemoteMatchTable.Row row) {
+        pair.put("kind", IdentityWarning.RECORD_ELSEWHERE.code())
+                .put("score", row.match().score());
+        row.match().reasons().forEach(pair.putArray("reasons")::add);
+        described(row.card()).stream().limit(1).map(this::patient).forEach(pair.putArray("patients")::add);
+        new CardTable(session).opener(row.other()).ifPresent(provider -> pair.put("provider", provider.value()));
+        pair.putArray("linkedBy");
+        return pair.put("needsConsent", epoch.sharing().equals(Optional.of(SharingTerm.CONSENT)));
     }
 
     private static String kind(CardLink link) {

@@ -8,14 +8,19 @@ import health.countersign.store.entry.DuplicateCandidateTable;
 import health.countersign.store.entry.DuplicateCandidateTable.Pair;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.LinkedCardGroup;
+import health.countersign.store.entry.RemoteMatchTable;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists card pairs that need manual review: linked cards whose Patients conflict, and possible duplicates. */
+/**
+ * Lists card pairs that need manual review: linked cards whose Patients conflict, and possible duplicates. The
+ * second card of a possible duplicate can be a {@link RemoteMatch}, which this organization does not hold.
+ */
 public record PatientMatchReviewQueue(SqlSession session) {
     /**
      * The maximum number of visible cards or card pairs to examine while building one page. The page ends at this
@@ -87,7 +92,14 @@ public record PatientMatchReviewQueue(SqlSession session) {
      */
     public List<Item> of(CardId card) {
         LinkedCardGroup person = new LinkedCardFinder(session).person(card);
-        return Stream.concat(disputed(person).map(Item::of), duplicates(person).map(Item::of))
+        Stream<Item> remote = person.cards().stream()
+                .flatMap(own -> new RemoteMatchTable(session).of(own).stream())
+                .filter(row -> row.state() == RemoteMatchTable.State.UNDECIDED)
+                .map(row -> new Pair(row.card(), row.other(), row.match().score()))
+                .filter(pair -> !isListedLocally(pair) && person.isUndecidedAbout(pair.other()))
+                .map(Item::of);
+        return Stream.of(disputed(person).map(Item::of), duplicates(person).map(Item::of), remote)
+                .flatMap(items -> items)
                 .toList();
     }
 
@@ -130,10 +142,7 @@ public record PatientMatchReviewQueue(SqlSession session) {
             List<CardId> after, int limit, Predicate<CardId> visible, List<Item> items) {
         Optional<Pair> last = after.isEmpty() ? Optional.empty() : Optional.of(new Pair(after.get(0), after.get(1), 0));
         List<Pair> pairs = FilteredPager.fill(
-                previous -> new DuplicateCandidateTable(session).page(previous, MAX_EXAMINED),
-                pair -> visible.test(pair.card()) && visible.test(pair.other()),
-                last,
-                MAX_EXAMINED);
+                this::pairsAfter, pair -> visible.test(pair.card()) && visible.test(pair.other()), last, MAX_EXAMINED);
         for (int i = 0; i < pairs.size(); i++) {
             Pair pair = pairs.get(i);
             if (new LinkedCardFinder(session).person(pair.card()).isUndecidedAbout(pair.other())) {
@@ -144,6 +153,22 @@ public record PatientMatchReviewQueue(SqlSession session) {
             }
         }
         return Optional.empty();
+    }
+
+    private List<Pair> pairsAfter(Optional<Pair> previous) {
+        return Stream.concat(
+                        new DuplicateCandidateTable(session).page(previous, MAX_EXAMINED).stream(),
+                        new RemoteMatchTable(session)
+                                .undecided(previous, MAX_EXAMINED).stream().filter(pair -> !isListedLocally(pair)))
+                .sorted(Comparator.comparing(Pair::card).thenComparing(Pair::other))
+                .limit(MAX_EXAMINED)
+                .toList();
+    }
+
+    /** A former party or a reader by consent holds the other card, and finds the pair itself. */
+    private boolean isListedLocally(Pair remote) {
+        return new DuplicateCandidateTable(session)
+                .of(remote.card()).stream().anyMatch(local -> local.other().equals(remote.other()));
     }
 
     private static Stream<CardLink> disputed(LinkedCardGroup person) {

@@ -7,7 +7,9 @@ import health.countersign.domain.MemberProfile;
 import health.countersign.domain.OrganizationId;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.MissingContentTable;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,12 +45,31 @@ public final class ProfileRepository {
         return profiles;
     }
 
-    private Map<OrganizationId, MemberProfile> load(OrganizationId member) {
-        Optional<JsonNode> stored = resources
+    /** Returns the ids of the members that a provider prefers as substitutes in a rescue, in order. */
+    public List<String> substitutesOf(OrganizationId provider) {
+        return stored(provider)
+                .map(ProfileResource::new)
+                .map(ProfileResource::substitutes)
+                .orElse(List.of());
+    }
+
+    /** Returns whether a provider takes part in lookups. While a part of its directory is missing, it does not. */
+    public boolean isDiscoverable(OrganizationId provider) {
+        return !new MissingContentTable(resources.session()).isAwaited(CardId.directoryOf(provider))
+                && stored(provider).map(ProfileResource::new).stream()
+                        .flatMap(profile -> profile.discovery().stream())
+                        .allMatch("on"::equals);
+    }
+
+    private Optional<JsonNode> stored(OrganizationId member) {
+        return resources
                 .onCard(CardId.directoryOf(member), Optional.of(ProfileResource.TYPE), ProfileResource.idOf(member))
                 .map(resources::tree);
+    }
+
+    private Map<OrganizationId, MemberProfile> load(OrganizationId member) {
         try {
-            return stored.map(resource -> statedIn(resource, member)).orElseGet(this::founding);
+            return stored(member).map(resource -> statedIn(resource, member)).orElseGet(this::founding);
         } catch (IllegalArgumentException _) {
             // A service of release 0.5.0 stores a profile unchecked. Nobody can tell what an invalid one accepts.
             return Map.of();

@@ -26,6 +26,9 @@ public record ProfileResource(JsonNode resource) {
     private static final String PAYER_ID = "payerId";
     private static final String ALIAS = "alias";
     private static final String OFFICE = "office";
+    private static final String SHARING = "https://countersign.health/profile-sharing";
+    private static final String SUBSTITUTE = "substitute";
+    private static final String DISCOVERY = "discovery";
 
     /** Returns the id that is reserved for the profile in a member's directory. */
     public static String idOf(OrganizationId owner) {
@@ -66,6 +69,22 @@ public record ProfileResource(JsonNode resource) {
             }
         });
         return accepted;
+    }
+
+    /** Returns the ids of the members that the owner prefers as substitutes in a rescue, in order. */
+    public List<String> substitutes() {
+        return sharingValues(SUBSTITUTE);
+    }
+
+    /** Returns the values of the setting {@code discovery}, which is {@code on} or {@code off}. */
+    public List<String> discovery() {
+        return sharingValues(DISCOVERY);
+    }
+
+    private List<String> sharingValues(String url) {
+        return extensions(resource, SHARING)
+                .flatMap(extension -> values(extension, url).stream())
+                .toList();
     }
 
     /** Returns a copy of the resource that accepts exactly the given identifiers for a member. */

@@ -8,6 +8,7 @@ import health.countersign.member.card.CardHandoverApplier;
 import health.countersign.member.card.CommittedContentApplier;
 import health.countersign.member.card.ErasedCopyRestorer;
 import health.countersign.member.card.OwnConsentAccessTracker;
+import health.countersign.member.card.PartyWorkScheduler;
 import health.countersign.member.erasure.ErasureApplier;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.store.ErasureTable;
@@ -45,7 +46,7 @@ public record ChangeApplier(LocalMember self, SqlSession session) {
             new CardTable(session).open(proposal);
         }
         new ProposalTable(session).committed(proposal.id());
-        new HistoryGrantTable(session).add(change);
+        new HistoryGrantTable(session).add(self.epoch(), change);
         new RestrictionTable(session).add(proposal);
         if (header.audience().isPresent() && !new ErasureTable(session).cover(header)) {
             new RestrictedChangeTable(session).add(proposal);
@@ -66,6 +67,7 @@ public record ChangeApplier(LocalMember self, SqlSession session) {
         if (affectsRestrictions && self.epoch().allows(ProtocolFeature.RESTRICTIONS) && self.isInvolved(header)) {
             new RestrictionCheckQueue(session).schedule(header.card(), now);
         }
+        new PartyWorkScheduler(self, session, now).onCommit(header);
     }
 
     /**

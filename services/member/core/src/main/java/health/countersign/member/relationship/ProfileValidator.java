@@ -12,6 +12,7 @@ import health.countersign.platform.http.ProblemException;
 import health.countersign.store.engine.SqlSession;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks a member's profile before it is signed. Other members do not review it, because it binds only its owner. */
 public record ProfileValidator(Epoch epoch, SqlSession session) {
@@ -23,6 +24,7 @@ public record ProfileValidator(Epoch epoch, SqlSession session) {
                     new ProfileRepository(epoch, session).statedIn(resource, owner);
             fault = findUnknownMember(profiles)
                     .or(() -> findUnfitOffice(new ProfileResource(resource).own()))
+                    .or(() -> findInvalidSharing(new ProfileResource(resource), owner))
                     .or(() -> MemberProfile.findConflict(profiles))
                     .or(() -> findTakenName(profiles));
         } catch (IllegalArgumentException invalid) {
@@ -48,6 +50,20 @@ public record ProfileValidator(Epoch epoch, SqlSession session) {
                         .isEmpty())
                 .findFirst()
                 .map("the office %s is not a member with the role billing"::formatted);
+    }
+
+    private Optional<String> findInvalidSharing(ProfileResource profile, OrganizationId owner) {
+        if (!Set.of("on", "off").containsAll(profile.discovery())) {
+            return Optional.of("'discovery' must have the valueString 'on' or 'off'");
+        }
+        return profile.substitutes().stream()
+                .map(OrganizationId::new)
+                .filter(member -> member.equals(owner)
+                        || epoch.currentOrFormerMember(member)
+                                .filter(found -> found.roles().contains(Role.MEDICAL))
+                                .isEmpty())
+                .findFirst()
+                .map("the substitute %s is not another member with the role medical"::formatted);
     }
 
     private Optional<String> findTakenName(Map<OrganizationId, MemberProfile> profiles) {

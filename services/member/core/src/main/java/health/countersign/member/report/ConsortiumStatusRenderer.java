@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.consortium.amendment.ConsortiumHistory;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.Header;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Role;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.party.SilenceDetector;
 import health.countersign.member.profile.ProfileRepository;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.EpochTable;
@@ -19,7 +19,6 @@ import health.countersign.store.proposal.OrganizationLastActivityTable.LastSeen;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -33,11 +32,6 @@ import java.util.Set;
  */
 public record ConsortiumStatusRenderer(
         LocalMember self, ProposalStatusRenderer proposals, SqlSession session, Epoch epoch) {
-    /** The time after which a member that has not responded to a proposal is reported as unresponsive. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-    private static final int MAX_UNANSWERED = 1_000;
-
     public ObjectNode at(Instant now) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("organization", self.id().value())
@@ -71,7 +65,9 @@ public record ConsortiumStatusRenderer(
         effectiveSince(version).ifPresent(time -> node.put("keysSince", time.toEpochMilli()));
         Optional<LastSeen> lastSeen = new OrganizationLastActivityTable(session).last(member.id());
         lastSeen.ifPresent(last -> node.put("lastHeard", last.at().toEpochMilli()));
-        silentSince(member.id(), lastSeen, now).ifPresent(time -> node.put("silentSince", time.toEpochMilli()));
+        new SilenceDetector(epoch, session, now)
+                .silentSince(member.id())
+                .ifPresent(time -> node.put("silentSince", time.toEpochMilli()));
     }
 
     /**
@@ -89,43 +85,12 @@ public record ConsortiumStatusRenderer(
     }
 
     /**
-     * Returns since when a member has been unresponsive. Among the proposals that arrived after the member's last
-     * activity, this is the arrival time of the first one that the member was expected to review.
-     */
-    private Optional<Instant> silentSince(OrganizationId member, Optional<LastSeen> lastSeen, Instant now) {
-        long joined = epoch.all().stream()
-                .filter(each -> each.members().contains(member))
-                .findFirst()
-                .orElseThrow()
-                .version();
-        Instant from = lastSeen.map(LastSeen::at)
-                .or(() -> joined == 1 ? Optional.empty() : effectiveSince(joined))
-                .orElse(Instant.EPOCH);
-        return new OrganizationLastActivityTable(session)
-                .after(lastSeen.map(LastSeen::ord).orElse(0L), from, now.minus(TIMEOUT), MAX_UNANSWERED).stream()
-                        .flatMap(change -> new ProposalTable(session).find(change).stream())
-                        .filter(proposal -> expectsResponse(proposal.header(), member))
-                        .findFirst()
-                        .flatMap(StoredProposal::appended);
-    }
-
-    /**
-     * Returns whether a member is expected to review a proposal promptly. This is false for erasure requests, because
-     * they are reviewed manually.
-     */
-    private boolean expectsResponse(Header header, OrganizationId member) {
-        return header.erasure().isEmpty()
-                && epoch.canApprove(header)
-                && epoch.resolve(header).organizations().contains(member);
-    }
-
-    /**
      * Adds a summary of the pending changes, oldest first. Changes are grouped by section and by the reviewers that
      * have not responded.
      */
     private void addWaiting(ArrayNode list, Instant now) {
         Map<List<Object>, ObjectNode> items = new HashMap<>();
-        for (StoredProposal.Summary open : new ProposalTable(session).undecided(now.plus(TIMEOUT))) {
+        for (StoredProposal.Summary open : new ProposalTable(session).undecided(now.plus(SilenceDetector.TIMEOUT))) {
             Set<OrganizationId> awaited = open.state() == ProposalState.ENDORSED
                     ? Set.of()
                     : proposals.awaited(

@@ -1,6 +1,7 @@
 package health.countersign.member.restriction;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.card.WithheldChangeApplier;
@@ -15,6 +16,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.RestrictionCheckQueue;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
+import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.TouchVersionTable;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -99,9 +101,22 @@ public record RestrictionChangeProposer(
                     .flatMap(type -> new EntryTable(session).proposed(change.card(), type, true).stream())
                     .anyMatch(entry -> change.bases().containsKey(entry.name()));
         }
+        if (change.substitute().isPresent()) {
+            // A rescue overtakes the other pending handovers, which wait for the same approvers.
+            ProposalTable proposals = new ProposalTable(session);
+            return proposals.uncommittedSummaries(change.card()).stream()
+                    .filter(open -> !open.state().isFinal() && open.section() == Section.IDENTITY)
+                    .flatMap(open -> proposals.proposal(open.change()).stream())
+                    .anyMatch(open -> open.header().substitute().isPresent());
+        }
+        return hasPendingHandover(session, change.card());
+    }
+
+    /** Returns whether an undecided change would replace the parties of a card. */
+    public static boolean hasPendingHandover(SqlSession session, CardId card) {
         TouchVersionTable versions = new TouchVersionTable(session);
-        TouchKey parties = TouchKey.structural(change.card(), TouchKey.CARD);
-        return !versions.latest(change.card(), parties).equals(versions.current(change.card(), parties));
+        TouchKey parties = TouchKey.structural(card, TouchKey.CARD);
+        return !versions.latest(card, parties).equals(versions.current(card, parties));
     }
 
     private Optional<OutboxRecord> sign(SqlSession session, Submission change) {
@@ -113,7 +128,7 @@ public record RestrictionChangeProposer(
             LOG.atWarn()
                     .addKeyValue("card", change.card())
                     .addKeyValue("code", refused.problem().code())
-                    .log("failed to carry out a patient's restriction; retrying");
+                    .log("failed to update a card's parties or to carry out a patient's restriction; retrying");
             return Optional.empty();
         }
     }

@@ -11,7 +11,11 @@ import health.countersign.domain.SharingRestriction;
 import health.countersign.member.billing.BilledCare;
 import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.card.ConsentAccessEvaluator;
+import health.countersign.member.card.HandoverCause;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.party.CarePartyPlanner;
+import health.countersign.member.party.PlannedHandover;
+import health.countersign.member.party.SubstituteFinder;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.DerivedConsentPlanner;
 import health.countersign.member.submit.Submission;
@@ -23,6 +27,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.RestrictionTable;
@@ -33,17 +38,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Plans the next change that brings a card in line with the patient's restrictions. That change does one of these:
+ * Plans the next change that brings a card in line with the patient's restrictions and her care. That change does
+ * one of these:
  *
  * <ul>
  *   <li>It rewrites a denying Consent that was recorded before the consortium enabled restrictions, so that a header
  *       publishes the restriction.
  *   <li>It writes or ends the {@link DerivedConsent}s of a Consent that release 0.5.0 wrote without them.
  *   <li>It hands the card over, to remove excluded parties or to restore those whose exclusion has ended.
+ *   <li>Under a sharing term, it carries out a {@linkplain SubstituteFinder#rescue rescue}, or the handover that
+ *       {@link CarePartyPlanner} computes.
  * </ul>
  */
 public record RestrictionPlanner(LocalMember self, SqlSession session, CardId card) {
@@ -65,21 +74,48 @@ public record RestrictionPlanner(LocalMember self, SqlSession session, CardId ca
                 .filter(parties -> epoch.isParty(parties, self.id()))
                 .flatMap(parties -> {
                     CardRestrictions restrictions = CardRestrictions.committed(session, card, now);
-                    return unpublished(epoch, now)
-                            .or(() -> derived(epoch, now))
-                            .or(() -> handover(epoch, parties, restrictions))
-                            .flatMap(change -> rank(epoch, parties, restrictions, change));
+                    return new SubstituteFinder(self, epoch, session, now)
+                            .rescue(card, parties)
+                            .map(rescue -> new PlannedChange(submission(rescue), 0))
+                            .or(() -> unpublished(epoch, now)
+                                    .or(() -> derived(epoch, now))
+                                    .or(() -> handover(epoch, parties, restrictions))
+                                    .flatMap(change -> rank(epoch, parties, restrictions, change)))
+                            .or(() -> care(now)
+                                    .flatMap(planner -> planner.next(parties))
+                                    .map(planned -> new PlannedChange(submission(planned), rank(planned))));
                 });
     }
 
-    /** Returns the next time at which a restriction of the card starts or ends. */
+    private Optional<CarePartyPlanner> care(Instant now) {
+        Epoch epoch = self.epochContext(session, self.lane(card)).epoch();
+        return epoch.sharing()
+                .filter(_ -> self.writes(Section.IDENTITY) && !card.isDirectory() && !card.isCheck())
+                .filter(_ -> !new ResourceRepository(session).isReadOnly(card))
+                .map(_ -> new CarePartyPlanner(self, epoch, session, card, now));
+    }
+
+    /** A provider removes itself, and the card's creator proposes the rest. Few others may see the linked cards. */
+    private int rank(PlannedHandover planned) {
+        boolean isFirst = planned.cause().kind() == HandoverCause.Kind.REVOCATION
+                ? !planned.handover().parties().contains(self.id())
+                : new CardTable(session).opener(card).equals(Optional.of(self.id()));
+        return isFirst ? 0 : 1;
+    }
+
+    private Submission submission(PlannedHandover planned) {
+        return CardHandoverRequestParser.submission(self, session, card, planned);
+    }
+
+    /** Returns the next time at which a restriction of the card starts or ends, or a coverage ends. */
     Optional<Instant> nextBoundary(Instant now) {
-        return new RestrictionTable(session)
+        Stream<Instant> restrictions = new RestrictionTable(session)
                 .current(card).stream()
                         .flatMap(stored ->
-                                Stream.of(stored.terms().from(), stored.terms().until()))
-                        .filter(time -> time.isAfter(now) && time.isBefore(SharingRestriction.NO_END))
-                        .min(Comparator.naturalOrder());
+                                Stream.of(stored.terms().from(), stored.terms().until()));
+        return Stream.concat(restrictions, care(now).flatMap(CarePartyPlanner::nextEnd).stream())
+                .filter(time -> time.isAfter(now) && time.isBefore(SharingRestriction.NO_END))
+                .min(Comparator.naturalOrder());
     }
 
     private Optional<Submission> unpublished(Epoch epoch, Instant now) {
@@ -165,28 +201,35 @@ public record RestrictionPlanner(LocalMember self, SqlSession session, CardId ca
     }
 
     private Optional<Submission> handover(Epoch epoch, Parties parties, CardRestrictions restrictions) {
-        if (restrictions.isOptedOut() || !new RestrictionTable(session).hasAny(card)) {
+        if (!new RestrictionTable(session).hasAny(card)) {
             return Optional.empty();
         }
         ExcludedPartyHistory history = new ExcludedPartyHistory(
                 epoch,
                 new CommittedChangeTable(session)
                         .stream(card).map(change -> change.evidence().header()));
-        Set<OrganizationId> removed = history.removed();
+        // An opt-out keeps the parties, except those of a handover that it has overtaken.
+        Set<OrganizationId> overtaken = history.addedDespite(restrictions);
+        Predicate<OrganizationId> leaves = restrictions.isOptedOut() ? overtaken::contains : restrictions::excludes;
+        List<OrganizationId> returning = epoch.members().stream()
+                .filter(member -> history.removed().contains(member) && !restrictions.applyTo(member))
+                .toList();
+        // Those that must not get the history return in a handover of their own.
+        boolean sharesHistory = returning.stream().anyMatch(history::mayShareHistory);
         List<OrganizationId> before = epoch.members(parties);
         List<OrganizationId> after = epoch.members().stream()
-                .filter(member ->
-                        (before.contains(member) || removed.contains(member)) && !restrictions.excludes(member))
+                .filter(member -> before.contains(member)
+                        ? !leaves.test(member)
+                        : returning.contains(member) && history.mayShareHistory(member) == sharesHistory)
                 .toList();
         if (after.equals(before) || !epoch.canBeWritten(Section.IDENTITY, Parties.of(after))) {
             return Optional.empty();
         }
         boolean restores = !before.containsAll(after);
-        return Optional.of(CardHandoverRequestParser.submission(
-                self,
-                card,
-                restores ? "the patient's restriction has ended" : "the patient has restricted sharing",
-                new Handover(after, restores && history.mayShareHistory())));
+        return Optional.of(submission(new PlannedHandover(
+                new Handover(after, sharesHistory),
+                HandoverCause.of(HandoverCause.Kind.RESTRICTION),
+                restores ? "the patient's restriction has ended" : "the patient has restricted sharing")));
     }
 
     private Optional<PlannedChange> rank(

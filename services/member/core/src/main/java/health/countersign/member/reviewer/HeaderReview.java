@@ -57,6 +57,9 @@ record HeaderReview(LocalMember self, EpochTransactionRules context, SqlSession 
         checkRequirements(header).ifPresent(reason -> findings.add(reason.finding()));
         checkRestrictions(header, now).ifPresent(reason -> findings.add(reason.finding()));
         checkBases(header).ifPresent(reason -> findings.add(reason.finding()));
+        if (new RescueReview(self, context, session, header).isUnneeded()) {
+            findings.add(MandatoryRefusalReason.RESCUE_UNNEEDED.finding());
+        }
         if (context.epoch().mayRespond(header, self.id())) {
             new RelationshipHeaderCheck(self, session)
                     .findViolation(context.epoch(), header)

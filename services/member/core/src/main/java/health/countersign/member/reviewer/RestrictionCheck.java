@@ -27,6 +27,7 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.proposal.RestrictionTable;
 import java.time.Instant;
 import java.util.Comparator;
@@ -96,6 +97,10 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
         if (header.readers().stream().anyMatch(current::applyTo)) {
             return Optional.of(Violation.READER);
         }
+        if (header.substitute().isPresent()) {
+            // A rescue keeps all parties. The substitute then approves the removal of an excluded one.
+            return header.substitute().filter(current::applyTo).map(_ -> Violation.HANDOVER);
+        }
         if (header.handover().isPresent()) {
             boolean allowed = header.handover().get().parties().stream()
                     .noneMatch(party -> current.excludes(party)
@@ -149,13 +154,22 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
         }
         if (header.opensCard()
                 && cardsOfSamePerson(resources)
-                        .anyMatch(other -> restrictions.apply(other).pause(epoch, header.parties()))) {
+                        .anyMatch(other -> restrictions.apply(other).pause(epoch, header.parties())
+                                && (epoch.sharing().isEmpty() || wasParty(header.author(), other)))) {
             return Optional.of(Violation.SECOND_CARD);
         }
         return header.section() == Section.IDENTITY
                         && newlyLinked(header.card(), resources).anyMatch(other -> conflicts(header, other))
                 ? Optional.of(Violation.LINK)
                 : Optional.empty();
+    }
+
+    /** To a provider that has never shared her card, a patient's restriction must look as if she had no card. */
+    private boolean wasParty(OrganizationId provider, CardId card) {
+        return new CommittedChangeTable(session)
+                .stream(card)
+                        .map(change -> change.evidence().header())
+                        .anyMatch(header -> epoch.isParty(header.newParties().orElse(header.parties()), provider));
     }
 
     /**

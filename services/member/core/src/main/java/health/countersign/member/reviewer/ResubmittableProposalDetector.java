@@ -5,11 +5,13 @@ import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Rejection.RequirementRejected;
 import health.countersign.member.card.CardHandoverApplier;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.store.ProposalGroupFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
+import health.countersign.store.proposal.ReviewResponseTable;
 import health.countersign.store.proposal.StoredProposal;
 import java.util.Optional;
 
@@ -37,7 +39,8 @@ public final class ResubmittableProposalDetector {
      *
      * <ul>
      *   <li>the proposal expired,
-     *   <li>a new epoch started or the card's parties changed before the proposal could be committed, or
+     *   <li>a new epoch started or the card's parties changed before the proposal could be committed,
+     *   <li>its author withdrew it in order to add a substitute, or
      *   <li>it depends on another proposal that failed in one of these ways.
      * </ul>
      */
@@ -45,10 +48,10 @@ public final class ResubmittableProposalDetector {
         Optional<StoredProposal> cause = Optional.of(proposal);
         while (cause.isPresent() && cause.get().state() == ProposalState.REJECTED) {
             Optional<Rejection> rejection = cause.get().outcome().map(event -> ((ProposalRejected) event).rejection());
-            if (rejection
-                            .filter(ResubmittableProposalDetector::reportsLedgerChange)
-                            .isPresent()
-                    && isOvertaken(session, cause.get())) {
+            boolean ledgerChanged = rejection
+                    .filter(ResubmittableProposalDetector::reportsLedgerChange)
+                    .isPresent();
+            if ((ledgerChanged && isOvertaken(session, cause.get())) || isWithdrawnForRescue(session, cause.get())) {
                 return true;
             }
             cause = rejection
@@ -67,6 +70,18 @@ public final class ResubmittableProposalDetector {
         return rejection instanceof Rejection.ConsortiumChanged
                 || (rejection instanceof Rejection.Unsealable unsealable
                         && unsealable.condition() == BatchValidityCondition.PARTIES);
+    }
+
+    /** Returns whether this organization withdrew its opening of a card because the approvers were silent. */
+    public static boolean isWithdrawnForRescue(SqlSession session, StoredProposal proposal) {
+        return proposal.isWithdrawn()
+                && new ReviewResponseTable(session)
+                        .own(proposal.change())
+                        .filter(own -> own.fold(
+                                _ -> false,
+                                refusal ->
+                                        refusal.reasons().contains(MandatoryRefusalReason.APPROVERS_SILENT.finding())))
+                        .isPresent();
     }
 
     private static boolean isOvertaken(SqlSession session, StoredProposal rejected) {

@@ -300,6 +300,13 @@ public final class Reviewer {
      * able to review the content of a restricted change, so every reviewer checks who receives such a change.
      */
     private Optional<ReviewResponse> reviewWithoutContent(SqlSession session, Proposal proposal) {
+        RescueReview rescue =
+                new RescueReview(self, epochContext(session, proposal.header()), session, proposal.header());
+        if (rescue.isSubstitute()) {
+            return rescue.verdict(proposal.id(), clock.instant())
+                    .map(verdict -> respond(session, proposal, ReviewScope.HEADER, verdict))
+                    .orElseGet(() -> defer(proposal));
+        }
         if (escrow.awaitsFiles(session, proposal)) {
             filesNeeded.set(true);
             return Optional.empty();

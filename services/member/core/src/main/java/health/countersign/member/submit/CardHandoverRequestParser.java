@@ -3,15 +3,20 @@ package health.countersign.member.submit;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CanonicalJson;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Handover;
 import health.countersign.domain.MalformedException;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.StrictObjectReader;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.party.PlannedHandover;
 import health.countersign.store.content.Content;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +30,9 @@ import java.util.UUID;
  */
 public final class CardHandoverRequestParser {
     private static final Duration DEADLINE = Duration.ofDays(1);
+
+    /** After this time, another substitute is tried. */
+    private static final Duration RESCUE_DEADLINE = Duration.ofSeconds(90);
 
     private CardHandoverRequestParser() {}
 
@@ -47,14 +55,29 @@ public final class CardHandoverRequestParser {
 
     /** Returns the submission that carries out a handover. */
     public static Submission submission(LocalMember self, CardId card, String reason, Handover handover) {
-        return Submission.of(card, reason, author(self), DEADLINE, Optional.of(handover));
+        return Submission.of(card, reason, author(self, List.of()), DEADLINE, Optional.of(handover));
+    }
+
+    /** Returns the submission that carries out an automatic handover. */
+    public static Submission submission(LocalMember self, SqlSession session, CardId card, PlannedHandover planned) {
+        Content.Entry entry = author(self, planned.cause().extensions());
+        Optional<Handover> handover = Optional.of(planned.handover());
+        if (planned.handover().substitute().isEmpty()) {
+            return Submission.of(card, planned.reason(), entry, DEADLINE, handover);
+        }
+        // An earlier handover may be among the changes that wait, so a rescue builds on the committed entry.
+        Optional<ChangeId> base = new EntryTable(session)
+                .current(card, Optional.of(entry.type()), entry.id())
+                .map(EntryTable.EntryVersion::change);
+        return Submission.of(card, planned.reason(), entry, RESCUE_DEADLINE, handover)
+                .withBases(Map.of(entry.name(), base));
     }
 
     /**
      * Returns a FHIR Organization entry that describes this organization, which is the author of the change. The entry
      * has the same id on every card, and only this organization writes it.
      */
-    private static Content.Entry author(LocalMember self) {
+    private static Content.Entry author(LocalMember self, List<Object> extensions) {
         String member = self.document().version().id() + "/" + self.id();
         String id =
                 UUID.nameUUIDFromBytes(member.getBytes(StandardCharsets.UTF_8)).toString();
@@ -62,7 +85,10 @@ public final class CardHandoverRequestParser {
                 .currentOrFormerMember(self.id())
                 .map(Organization::name)
                 .orElse(self.id().value());
-        byte[] resource = CanonicalJson.bytes(Map.of("resourceType", "Organization", "id", id, "name", name));
-        return new Content.Entry("Organization", id, Bytes.of(resource));
+        Map<String, Object> resource = new HashMap<>(Map.of("resourceType", "Organization", "id", id, "name", name));
+        if (!extensions.isEmpty()) {
+            resource.put("extension", extensions);
+        }
+        return new Content.Entry("Organization", id, Bytes.of(CanonicalJson.bytes(resource)));
     }
 }

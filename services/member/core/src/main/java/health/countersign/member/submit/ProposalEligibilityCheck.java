@@ -9,12 +9,16 @@ import health.countersign.domain.Section;
 import health.countersign.domain.UnsatisfiablePolicyException;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.party.DefaultPartySelector;
+import health.countersign.member.party.SubstituteFinder;
+import health.countersign.member.profile.OfficeFinder;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.check.CheckCardEntries;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -26,7 +30,7 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
      *
      * @throws health.countersign.platform.http.ProblemException if the submission is not allowed
      */
-    Parties require(SqlSession session, Submission submission) {
+    Parties require(SqlSession session, Submission submission, Instant now) {
         if (submission.card().isDirectory()) {
             return new DirectorySubmissionGuard(self, epoch).require(session, submission);
         }
@@ -34,7 +38,7 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
             return requireCheck(session, submission);
         }
         Parties parties = submission.opens().isPresent()
-                ? opening(submission, submission.opens().get())
+                ? opening(session, submission, submission.opens().get())
                 : new CardTable(session)
                         .expectedParties(submission.card())
                         .orElseThrow(DependencyPendingException::card);
@@ -49,14 +53,28 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
         }
         requireNotErased(session, submission.card());
         EmergencyConsentGuard.require(session, submission);
+        requireApprovers(session, submission, parties, now);
+        submission.handover().ifPresent(handover -> require(session, submission.card(), handover));
+        return parties;
+    }
+
+    private void requireApprovers(SqlSession session, Submission submission, Parties parties, Instant now) {
+        Section section = submission.section();
         try {
-            epoch.resolve(section, parties, self.id());
+            epoch.resolve(
+                    section,
+                    epoch.withReaders(parties, submission.substitute().stream().toList()),
+                    self.id());
         } catch (UnsatisfiablePolicyException e) {
+            if (submission.opens().isEmpty()
+                    && new SubstituteFinder(self, epoch, session, now)
+                            .rescue(submission.card(), parties)
+                            .isPresent()) {
+                throw DependencyPendingException.rescue(submission.card(), now);
+            }
             throw unsatisfiable("The parties of this card cannot provide the approvals that a change to the " + section
                     + " section needs: " + e.getMessage() + ".");
         }
-        submission.handover().ifPresent(handover -> require(session, submission.card(), handover));
-        return parties;
     }
 
     private void requireCurrentOrFormerParty(SqlSession session, Submission submission, Parties parties) {
@@ -106,7 +124,7 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
         }
     }
 
-    private Parties opening(Submission submission, Parties parties) {
+    private Parties opening(SqlSession session, Submission submission, Parties parties) {
         if (!epoch.members().containsAll(parties.listed().orElse(List.of()))) {
             throw new ProblemException(
                     422,
@@ -122,7 +140,11 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
                     "A card's first change must write to the identity section, for example by" + " adding a Patient.");
         }
         return parties.equals(Parties.ALL)
-                ? DefaultPartySelector.of(epoch, self.id(), submission.resources())
+                ? DefaultPartySelector.of(
+                        epoch,
+                        () -> new OfficeFinder(epoch, session).officesOf(self.id(), epoch.members()),
+                        self.id(),
+                        submission.resources())
                 : parties;
     }
 

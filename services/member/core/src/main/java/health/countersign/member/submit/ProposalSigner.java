@@ -139,7 +139,7 @@ public record ProposalSigner(
         Epoch epoch = self.epochContext(session, self.lane(card)).epoch();
         WriteGate.require(self, epoch);
         OnlinePrivateKeys own = keys(self, epoch);
-        Parties parties = new ProposalEligibilityCheck(self, epoch).require(session, submission);
+        Parties parties = new ProposalEligibilityCheck(self, epoch).require(session, submission, clock.instant());
         Optional<Confidentiality> level = labels.level(submission);
         SubmissionDependencyResolver dependencies = dependencies(session, submission);
         Set<ChangeId> requires = dependencies.requires(complete);
@@ -153,7 +153,7 @@ public record ProposalSigner(
         SectionKeyResolver sections = new SectionKeyResolver(self, session, epoch, wrapper, card);
         ResolvedKeys resolved = selection.isPresent()
                 ? sections.ofRelationship(submission.section())
-                : sections.resolve(submission.section(), parties, readers);
+                : sections.resolve(submission, parties, readers);
         Optional<RestrictedChangeKey> restricted = level.map(of -> new ChangeAudience(
                         of, dependencies.audience(epoch, epoch.withReaders(parties, readers), of, now, requires)))
                 .or(() -> selection.map(Selection::audience))

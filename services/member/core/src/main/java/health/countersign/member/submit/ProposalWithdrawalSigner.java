@@ -5,6 +5,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.ReviewFinding;
 import health.countersign.domain.ReviewResponse;
+import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -52,10 +53,26 @@ public record ProposalWithdrawalSigner(LocalMember self, SqlSession session) {
         if (last.state() == ProposalState.COMMITTED || last.state() == ProposalState.ENDORSED) {
             throw alreadyApproved();
         }
-        ReviewResponse refusal = refusal(last);
+        ReviewResponse refusal = refusal(last, CODE);
         new ReviewResponseTable(session).addOwn(refusal);
         new AutoResubmissionTable(session).remove(last.change());
         return new WithdrawalResult(last, refusal);
+    }
+
+    /** Withdraws a pending change without ending its resubmission. A repeated call returns the same refusal. */
+    Optional<ReviewResponse> withdrawForRescue(ChangeId change) {
+        ReviewResponseTable responses = new ReviewResponseTable(session);
+        return new ProposalTable(session)
+                .find(change)
+                .filter(stored -> stored.state() == ProposalState.PENDING
+                        && stored.header().author().equals(self.id()))
+                .map(stored -> responses.own(change).orElseGet(() -> {
+                    ReviewResponse refusal = refusal(
+                            stored,
+                            MandatoryRefusalReason.APPROVERS_SILENT.finding().code());
+                    responses.addOwn(refusal);
+                    return refusal;
+                }));
     }
 
     private StoredProposal latestReplacement(ChangeId change) {
@@ -71,10 +88,10 @@ public record ProposalWithdrawalSigner(LocalMember self, SqlSession session) {
         return last;
     }
 
-    private ReviewResponse refusal(StoredProposal own) {
+    private ReviewResponse refusal(StoredProposal own, String code) {
 
         OnlinePrivateKeys keys = ProposalSigner.keys(
                 self, self.epochContext(session, self.lane(own.header().card())).epoch());
-        return self.refuse(keys, own.header().consortium(), own.change(), List.of(ReviewFinding.of(CODE)));
+        return self.refuse(keys, own.header().consortium(), own.change(), List.of(ReviewFinding.of(code)));
     }
 }

@@ -86,7 +86,7 @@ final class RelationshipSelector {
     private Selection select(Instant now) {
         CardEntry first = change.entries().getFirst();
         if (EvidenceEntryCodec.isEvidence(first.type(), first.id())) {
-            return ofEvidence(first);
+            return ofEvidence(first, now);
         }
         Part part = onlyPart();
         Relationship relationship = part.relationship().orElseThrow();
@@ -103,7 +103,7 @@ final class RelationshipSelector {
                     .formatted(self.id(), relationship.provider()));
         }
         if (earlier.stream().noneMatch(entry -> continued.headerOf(entry).card().equals(submission.card()))) {
-            requireReachable(relationship, restrictions);
+            requireReachable(relationship, restrictions, now);
         }
         return new Selection(relationship, audience(part.level(), readers));
     }
@@ -214,7 +214,7 @@ final class RelationshipSelector {
     }
 
     /** A former plan can be billed for the care that it has covered, unless the patient has excluded it. */
-    private void requireReachable(Relationship relationship, CardRestrictions restrictions) {
+    private void requireReachable(Relationship relationship, CardRestrictions restrictions, Instant now) {
         if (!epoch.isParty(parties, relationship.provider())) {
             throw providerUnknown("The provider " + relationship.provider()
                     + " is not a party of this card. Add it with a handover.");
@@ -223,9 +223,12 @@ final class RelationshipSelector {
                 .payer()
                 .filter(payer -> !epoch.isParty(parties, payer) && (!wasParty(payer) || restrictions.applyTo(payer)))
                 .ifPresent(payer -> {
-                    throw SubmittedPayerSelector.unknown(
-                            "The payer " + payer + " is not a party of this card. Add it with a handover.");
+                    throw absent(payer, now);
                 });
+    }
+
+    private RuntimeException absent(OrganizationId payer, Instant now) {
+        return new PayerPresenter(self, epoch, context.session(), submission, now).absent(payer);
     }
 
     private boolean wasParty(OrganizationId member) {
@@ -233,16 +236,19 @@ final class RelationshipSelector {
     }
 
     /** The evidence of a prior authorization is for its payer alone. Only this service marks evidence with a payer. */
-    private Selection ofEvidence(CardEntry evidence) {
+    private Selection ofEvidence(CardEntry evidence, Instant now) {
         ConfidentialCare care = submission.care().confidential().get(evidence.name());
         if (care == null) {
             throw RequestEvidenceCheck.evidenceMissing();
         }
         OrganizationId payer = care.readers().stream()
-                .filter(reader -> !reader.equals(self.id()) && epoch.isParty(parties, reader))
-                .findFirst()
+                .filter(reader -> !reader.equals(self.id()))
+                .min(Comparator.comparing(reader -> !epoch.isParty(parties, reader)))
                 .orElseThrow(() -> SubmittedPayerSelector.unknown(
                         "The payer must be another party of this card. Add it with a handover."));
+        if (!epoch.isParty(parties, payer)) {
+            throw absent(payer, now);
+        }
         return new Selection(
                 new Relationship(self.id(), Optional.of(payer)), audience(care.level(), Set.of(self.id(), payer)));
     }

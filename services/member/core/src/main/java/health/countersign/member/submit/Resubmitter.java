@@ -1,8 +1,10 @@
 package health.countersign.member.submit;
 
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Rejection;
 import health.countersign.domain.Touch;
@@ -14,6 +16,7 @@ import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.card.ContentDecryptionResult;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.party.SubstituteFinder;
 import health.countersign.member.reviewer.ResubmittableProposalDetector;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.tracing.SpanIds;
@@ -50,6 +53,7 @@ import java.util.stream.Stream;
  *   <li>A new epoch started.
  *   <li>The card's parties changed.
  *   <li>A consent ended.
+ *   <li>The card's opening was withdrawn, because its approvers were silent.
  * </ul>
  *
  * <p>Changes that must be committed together are resubmitted together.
@@ -125,9 +129,10 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                 .filter(failed -> failed.all().stream()
                         .allMatch(stored -> stored.replacedBy().isEmpty()
                                 && new ProposalTable(session).isSignedLocally(stored.change())
-                                && new ReviewResponseTable(session)
-                                        .own(stored.change())
-                                        .isEmpty()));
+                                && (new ReviewResponseTable(session)
+                                                .own(stored.change())
+                                                .isEmpty()
+                                        || ResubmittableProposalDetector.isWithdrawnForRescue(session, stored))));
     }
 
     private List<OutboxRecord> replace(SqlSession session, FailedProposals failed) {
@@ -163,6 +168,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         return lostItsKeys(session, stored)
                 || lostItsPlace(session, stored)
                 || isOvertaken(session, stored)
+                || isReopened(session, stored)
                 || (stored.isRefused()
                         && new ConsentAccessEvaluator(self, session, header.card())
                                 .hasRevokedReader(header, clock.instant()));
@@ -183,6 +189,14 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         return unopposed
                 && (self.epochContext(session, self.lane(header.card())).epoch().invalidates(header)
                         || CardHandoverApplier.hasOutdatedParties(session, header));
+    }
+
+    private static boolean isReopened(SqlSession session, StoredProposal stored) {
+        return ResubmittableProposalDetector.isWithdrawnForRescue(session, stored)
+                || (stored.endedUnopposed()
+                        && stored.header().requires().stream()
+                                .flatMap(need -> new ProposalTable(session).find(need).stream())
+                                .anyMatch(need -> ResubmittableProposalDetector.isWithdrawnForRescue(session, need)));
     }
 
     /** The resubmission fails like any other if the change that came first has written the same entries. */
@@ -247,7 +261,9 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         // Do not resubmit a proposal that has been overtaken since its first attempt. That is the case if another
         // change has modified the same data. For a handover, it is also the case if another change has already replaced
         // the card's parties.
+        // A rescue is planned anew if it is still needed.
         if (bases.isEmpty()
+                || header.substitute().isPresent()
                 || (header.handover().isPresent() && CardHandoverApplier.hasOutdatedParties(session, header))) {
             new AutoResubmissionTable(session).remove(last);
             return Optional.empty();
@@ -255,7 +271,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         Content content = opened.content();
         return Optional.of(new Submission(
                 header.card(),
-                header.opensCard() ? Optional.of(remaining(header.parties())) : Optional.empty(),
+                header.opensCard() ? Optional.of(openingParties(session, header)) : Optional.empty(),
                 header.section(),
                 content.reason(),
                 content.entries(),
@@ -268,9 +284,15 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
                 header.handover()));
     }
 
-    /** Returns the given parties, leaving out any organization that is no longer a member of the consortium. */
-    private Parties remaining(Parties parties) {
-        return parties.equals(Parties.ALL) ? parties : Parties.of(self.epoch().members(parties));
+    /** Returns the parties of a new card without former members, and with a substitute if the card needs one. */
+    private Parties openingParties(SqlSession session, Header header) {
+        Epoch epoch = self.epochContext(session, self.lane(header.card())).epoch();
+        Parties remaining = header.parties().equals(Parties.ALL)
+                ? Parties.ALL
+                : Parties.of(self.epoch().members(header.parties()));
+        Optional<OrganizationId> substitute =
+                new SubstituteFinder(self, epoch, session, clock.instant()).find(header.card(), remaining);
+        return epoch.withReaders(remaining, substitute.stream().toList());
     }
 
     /**
@@ -308,6 +330,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         try {
             return session.inSavepoint(() -> signer.sign(session, group, complete));
         } catch (DependencyPendingException pending) {
+            pending.remedy().ifPresent(remedy -> remedy.start(session));
             // A dependency is missing. Sign anyway if it is only the target of a FHIR reference that did not resolve in
             // the original proposal either. Sign nothing for now if it is a required change that has failed; the
             // scheduler will try again later if the resubmission is still needed.

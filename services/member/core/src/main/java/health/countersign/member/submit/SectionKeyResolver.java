@@ -68,13 +68,16 @@ record SectionKeyResolver(LocalMember self, SqlSession session, Epoch epoch, Key
      * @param readers the organizations, other than the parties, that can read the card with the patient's consent
      * @throws DependencyPendingException if this organization has not received the section's existing keys yet
      */
-    ResolvedKeys resolve(Section section, Parties parties, List<OrganizationId> readers) {
+    ResolvedKeys resolve(Submission submission, Parties parties, List<OrganizationId> readers) {
+        Section section = submission.section();
+        // The pending changes of a card that needs a rescue cannot be committed before it.
+        boolean isRescue = submission.substitute().isPresent();
         Parties addressees = epoch.withReaders(parties, readers);
         Optional<ChangeId> latest = new TouchVersionTable(session)
                 .latest(
                         card,
                         TouchKey.structural(card, TouchKey.keys(section)),
-                        open -> mayIntroduceKeys(open, section, parties) && !dependsOnFailed(open));
+                        open -> !isRescue && mayIntroduceKeys(open, section, parties) && !dependsOnFailed(open));
         Optional<SectionKeySet> keys = latest.flatMap(change -> new SectionKeyTable(session).of(card, section, change))
                 .map(SectionKeyTable.SectionKeyRow::keys);
         Optional<ChangeId> usable = latest.filter(change -> !new ErasureTable(session).cover(header(change)));
@@ -133,11 +136,13 @@ record SectionKeyResolver(LocalMember self, SqlSession session, Epoch epoch, Key
         }
         Header header = header(keyChange);
         Epoch keyEpoch = epoch.at(header.consortium()).orElseThrow(DependencyPendingException::card);
-        return keyEpoch.audience(section, keyEpoch.addressees(header)).equals(epoch.audience(section, addressees))
+        // A key from before relationships also opens claims, so it cannot be shared for the sake of later Coverages.
+        return keyEpoch.hasRelationships(section) == epoch.hasRelationships(section)
+                && keyEpoch.audience(section, keyEpoch.addressees(header)).equals(epoch.audience(section, addressees))
                 && epoch.members(addressees)
                         .containsAll(new CommittedChangeTable(session)
                                 .find(keyChange)
-                                .map(new HistoryGrantTable(session)::of)
+                                .map(committed -> new HistoryGrantTable(session).of(epoch, committed))
                                 .orElse(Set.of()));
     }
 

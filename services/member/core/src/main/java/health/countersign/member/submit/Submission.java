@@ -91,6 +91,11 @@ public record Submission(
         return care.citations();
     }
 
+    /** Returns the member that this submission adds to the card in a rescue. */
+    public Optional<OrganizationId> substitute() {
+        return handover.flatMap(Handover::substitute);
+    }
+
     /** Returns whether the submission becomes a change with a {@link Relationship}. */
     boolean needsRelationship(Epoch epoch) {
         return epoch.hasRelationships(section) && resources.stream().anyMatch(ConfidentialCare::canCover);

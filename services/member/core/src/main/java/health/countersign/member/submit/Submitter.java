@@ -33,6 +33,9 @@ import java.util.function.LongSupplier;
  */
 public final class Submitter {
     public static final long TIMEOUT_MILLIS = 3_000;
+    /** How long a submission waits for the handover that it needs. */
+    private static final long HANDOVER_MILLIS = 10_000;
+
     private static final long ADMISSION_RETRY_MILLIS = 50;
 
     private final Vertx vertx;
@@ -170,7 +173,7 @@ public final class Submitter {
 
     private Future<SignedChanges> signAdmitted(SigningRequest request, long referenceMillis) {
         Section section = last(request.group()).section();
-        return sign(request, Math.max(1, referenceMillis))
+        return sign(request, Math.max(1, referenceMillis), false)
                 .onSuccess(signed -> admission.onSigned(section, signed.last().change()))
                 .onFailure(failure -> admission.onRefused(section));
     }
@@ -203,6 +206,15 @@ public final class Submitter {
         });
     }
 
+    /**
+     * Withdraws a pending change that opens a card, so that it is proposed again with a substitute among its parties.
+     * Does nothing if the change is no longer pending.
+     */
+    public Future<Void> reopen(CardId card, ChangeId opening) {
+        return store.write(session -> new ProposalWithdrawalSigner(signer.self(), session).withdrawForRescue(opening))
+                .compose(refusal -> refusal.map(signed -> send(signed, card)).orElseGet(Future::succeededFuture));
+    }
+
     /** Publishes a user's stored approval or refusal of a proposal. The future succeeds when Kafka has it. */
     public Future<Void> send(ReviewResponse response, CardId card) {
         return log.append(
@@ -217,24 +229,40 @@ public final class Submitter {
      * Signs a group of changes. The changes may need data that this organization has not received yet, such as a
      * referenced resource. In that case, this method waits, and tries again whenever the card is updated. If a FHIR
      * reference is still unresolved when the wait times out, its target is assumed to be outside the card.
+     *
+     * @param remedied whether an earlier attempt has started the handover that the changes wait for
      */
-    private Future<SignedChanges> sign(SigningRequest request, long timeoutMillis) {
+    private Future<SignedChanges> sign(SigningRequest request, long timeoutMillis, boolean remedied) {
         long begin = System.nanoTime();
         Future<Void> update = waiters.awaitUpdate(last(request.group()).card(), timeoutMillis);
         return signAndStore(request, true).recover(failure -> {
             if (!(failure instanceof DependencyPendingException pending)) {
                 return Future.failedFuture(failure);
             }
+            if (!remedied && pending.remedy().isPresent()) {
+                return start(request, pending.remedy().get()).compose(_ -> sign(request, HANDOVER_MILLIS, true));
+            }
             return update.compose(v -> {
                 long left = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
                 if (left > 0) {
-                    return sign(request, left);
+                    return sign(request, left, remedied);
                 }
                 return pending.problem().isPresent()
                         ? reject(pending)
                         : signAndStore(request, false).recover(Submitter::reject);
             });
         });
+    }
+
+    /** A change that the remedy needs is audited like the other changes that the service adds to a request. */
+    private Future<Void> start(SigningRequest request, DependencyPendingException.Remedy remedy) {
+        return store.write(session -> remedy.start(session).map(change -> {
+                    OutboxRecord signed = signWithin(session, change);
+                    new AutoResubmissionTable(session).add(signed.change(), change.deadline());
+                    request.companions().audit().accept(session, signed);
+                    return signed;
+                }))
+                .compose(signed -> signed.map(this::send).orElseGet(Future::succeededFuture));
     }
 
     /** Fails with the HTTP error for a dependency that did not arrive in time. Other failures are passed on. */

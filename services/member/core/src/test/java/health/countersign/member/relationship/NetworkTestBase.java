@@ -68,6 +68,7 @@ abstract class NetworkTestBase {
         consortium = new InMemoryConsortium(
                 directory,
                 FoundingTerms.withDefaults("network", founders, "embedded")
+                        .withSharing(Optional.empty())
                         .withProfiles(Map.of(id(A), withOffice(OFFICE), id(B), withOffice(RIVAL))));
         card = CardId.random();
         commit(member(A).sign(InMemoryConsortium.opening(card)));

@@ -40,7 +40,8 @@ class WriteGateTest extends InMemoryConsortiumTestBase {
     void eachMissingFeatureRefusesWritesUntilTheAmendment() {
         Submission change = change(consortium.openCard(), observation("o1", "final"));
 
-        for (ProtocolFeature missing : EnumSet.complementOf(EnumSet.of(ProtocolFeature.RELATIONSHIPS))) {
+        EnumSet<ProtocolFeature> optional = EnumSet.of(ProtocolFeature.RELATIONSHIPS, ProtocolFeature.ADMISSION);
+        for (ProtocolFeature missing : EnumSet.complementOf(optional)) {
             consortium.disableFeatures(missing);
             assertThatThrownBy(() -> hospital.sign(change))
                     .as(missing.wire())

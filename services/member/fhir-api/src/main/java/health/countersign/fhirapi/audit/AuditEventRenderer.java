@@ -59,9 +59,9 @@ public final class AuditEventRenderer {
     private static String actionCode(AuditAction action) {
         return switch (action) {
             case READ -> "R";
-            case WRITE, CONSENT, LINK, HANDOVER -> "U";
+            case WRITE, CONSENT, LINK, HANDOVER, ADMISSION -> "U";
             case ERASURE -> "D";
-            case EMERGENCY, EMERGENCY_SEARCH, LOG_REQUEST -> "E";
+            case EMERGENCY, EMERGENCY_SEARCH, TREATMENT_SEARCH, LOG_REQUEST -> "E";
         };
     }
 

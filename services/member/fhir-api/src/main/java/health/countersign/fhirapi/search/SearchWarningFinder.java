@@ -1,6 +1,7 @@
 package health.countersign.fhirapi.search;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.HistoryScope;
 import health.countersign.domain.Section;
 import health.countersign.fhir.search.SearchParamType;
 import health.countersign.fhir.value.FhirReference;
@@ -19,7 +20,6 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.PendingEntryFinder;
 import health.countersign.store.entry.PendingEntryFinder.PendingEntry;
 import health.countersign.store.entry.ResourceRepository;
-import health.countersign.store.ledger.HistoryGrantTable;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.PartialCardTable;
 import health.countersign.store.ledger.PartialCardTable.Cause;
@@ -254,7 +254,7 @@ public record SearchWarningFinder(
         new PartialCardTable(session)
                 .of(card).stream()
                         .filter(cause -> cause != Cause.READER_ONLY
-                                && (cause != Cause.HISTORY_NOT_SHARED || !HistoryGrantTable.isAlwaysShared(section)))
+                                && (cause != Cause.HISTORY_NOT_SHARED || !HistoryScope.isAlwaysShared(section)))
                         .forEach(collector::addPartial);
         new ErasureTable(session)
                 .of(card).stream()

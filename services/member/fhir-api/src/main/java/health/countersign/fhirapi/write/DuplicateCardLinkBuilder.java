@@ -1,20 +1,14 @@
 package health.countersign.fhirapi.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.person.CardRelativeReferenceRewriter;
 import health.countersign.fhirapi.person.SubjectCardFinder;
-import health.countersign.fhirapi.plan.RequestedResourceWrite;
-import health.countersign.member.submit.Submission;
+import health.countersign.member.link.CardLinkEntry;
 import health.countersign.rules.resource.FhirJsonCodec;
-import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.EntryTable;
@@ -22,11 +16,9 @@ import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Finds pairs of cards that certainly belong to the same patient, and builds the Patient entries that link them. */
@@ -50,21 +42,11 @@ final class DuplicateCardLinkBuilder {
     }
 
     /**
-     * A Patient entry that links {@code card} to another card of the same patient. The entry is written to {@code
-     * card}.
-     */
-    record Link(CardId card, Content.Entry entry) {
-        Submission submission() {
-            return Submission.of(card, "", entry, RequestedResourceWrite.DEADLINE, Optional.empty());
-        }
-    }
-
-    /**
      * Finds duplicate cards for the given Patients, and returns the links that this organization should propose between
      * the duplicates. A pair of cards is included only if this organization created the newer card of the pair.
      */
-    List<Link> links(List<CurrentResourceVersion> patients) {
-        List<Link> links = new ArrayList<>();
+    List<CardLinkEntry> links(List<CurrentResourceVersion> patients) {
+        List<CardLinkEntry> links = new ArrayList<>();
         for (CurrentResourceVersion patient : patients) {
             JsonNode tree = patientCandidates.tree(patient);
             Stream.concat(
@@ -77,8 +59,7 @@ final class DuplicateCardLinkBuilder {
                             && isCertain(patient.card(), other.card()))
                     .filter(other -> !hasPendingLink(other.card(), patient))
                     .flatMap(other -> Stream.of(link(patient, other), link(other, patient)))
-                    .filter(link ->
-                            !entries.exists(link.card(), PATIENT, link.entry().id()))
+                    .filter(link -> link.isNew(resources.session()))
                     .filter(link -> links.stream()
                             .noneMatch(existing ->
                                     existing.entry().id().equals(link.entry().id())))
@@ -132,32 +113,8 @@ final class DuplicateCardLinkBuilder {
                                 .contradicts()));
     }
 
-    /**
-     * Builds a new Patient resource whose only purpose is to link two cards. A separate resource is needed because a
-     * link stored in {@code source} itself would be overwritten by the next import of that Patient.
-     *
-     * <p>The new resource links to {@code target}. It also links to {@code source}, so that reviewers can see that it
-     * describes the card's existing patient.
-     */
-    private Link link(CurrentResourceVersion source, CurrentResourceVersion target) {
-        String id = UUID.nameUUIDFromBytes(
-                        (source.card() + " is also " + target.card()).getBytes(StandardCharsets.UTF_8))
-                .toString();
-        ObjectNode patient = JsonNodeFactory.instance.objectNode();
-        patient.put("resourceType", PATIENT).put("id", id);
-        ArrayNode links = patient.putArray("link");
-        add(links, PATIENT + "/" + source.id());
-        String name = FhirIdAndSearchIndex.globalId(target.card(), PATIENT, target.id());
-        ObjectNode other = add(links, PATIENT + "/" + name);
-        CardRelativeReferenceRewriter.firstIdentifier(patientCandidates.tree(target))
-                .ifPresent(identifier -> other.set("identifier", identifier));
-        return new Link(source.card(), new Content.Entry(PATIENT, id, Bytes.of(FhirJsonCodec.bytes(patient))));
-    }
-
-    private static ObjectNode add(ArrayNode links, String reference) {
-        ObjectNode link = links.addObject();
-        ObjectNode other = link.putObject("other").put("reference", reference);
-        link.put("type", "seealso");
-        return other;
+    private CardLinkEntry link(CurrentResourceVersion source, CurrentResourceVersion target) {
+        return CardLinkEntry.of(
+                source, target, CardRelativeReferenceRewriter.firstIdentifier(patientCandidates.tree(target)));
     }
 }

@@ -1,8 +1,8 @@
 package health.countersign.fhirapi.write;
 
-import health.countersign.fhirapi.write.DuplicateCardLinkBuilder.Link;
 import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.link.CardLinkEntry;
 import health.countersign.member.link.ConsentCopier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
@@ -57,7 +57,7 @@ public record DuplicateCardLinkingTask(
      * Proposes a link between two cards of the same patient. Does nothing if this organization is not allowed to
      * propose the link. In that case, a user can still create the link manually.
      */
-    private Future<Void> propose(Link link) {
+    private Future<Void> propose(CardLinkEntry link) {
 
         Submission change = link.submission();
         return submitter

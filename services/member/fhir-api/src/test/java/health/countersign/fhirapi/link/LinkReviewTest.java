@@ -42,7 +42,8 @@ class LinkReviewTest extends LinkedCardsFixture {
                 organization,
                 session -> new PatientMatchReviewQueue(session)
                         .page(PatientMatchReviewQueue.Position.START, 10, card -> true).items().stream()
-                                .<JsonNode>map(new PatientComparisonRenderer(session)::of)
+                                .<JsonNode>map(new PatientComparisonRenderer(
+                                        hospital.self().epoch(), session)::of)
                                 .toList());
     }
 

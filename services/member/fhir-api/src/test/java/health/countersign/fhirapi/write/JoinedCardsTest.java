@@ -13,9 +13,9 @@ import health.countersign.fhirapi.plan.BundleCardResolverTest;
 import health.countersign.fhirapi.search.FhirReader;
 import health.countersign.fhirapi.search.PageRequest;
 import health.countersign.fhirapi.search.SearchQuery;
-import health.countersign.fhirapi.write.DuplicateCardLinkBuilder.Link;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortiumTestBase;
+import health.countersign.member.link.CardLinkEntry;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.store.content.Content;
@@ -67,7 +67,7 @@ class JoinedCardsTest extends InMemoryConsortiumTestBase {
         return consortium.member(organization).read(reading);
     }
 
-    private List<Link> links(String organization) {
+    private List<CardLinkEntry> links(String organization) {
         return read(
                 organization,
                 session -> new DuplicateCardLinkBuilder(session, new OrganizationId(organization))
@@ -132,13 +132,13 @@ class JoinedCardsTest extends InMemoryConsortiumTestBase {
         consortium.write(
                 "hospital-a", InMemoryConsortium.change(old, InMemoryConsortium.entry("Patient", "old", replaced)));
 
-        assertThat(links("hospital-a")).extracting(Link::card).containsExactlyInAnyOrder(old, first);
-        assertThat(links("hospital-b")).extracting(Link::card).containsExactlyInAnyOrder(first, second);
+        assertThat(links("hospital-a")).extracting(CardLinkEntry::card).containsExactlyInAnyOrder(old, first);
+        assertThat(links("hospital-b")).extracting(CardLinkEntry::card).containsExactlyInAnyOrder(first, second);
     }
 
     @Test
     void oneSidedLinkHasNoEffect() {
-        Link link = links("hospital-b").get(0);
+        CardLinkEntry link = links("hospital-b").get(0);
         consortium.write("hospital-b", link.submission());
 
         assertThat(joined("clinic")).containsExactly(first);
@@ -147,7 +147,7 @@ class JoinedCardsTest extends InMemoryConsortiumTestBase {
 
     @Test
     void removedLinkIsNotProposedAgain() {
-        Link link = links("hospital-b").get(0);
+        CardLinkEntry link = links("hospital-b").get(0);
         join();
         Content.Entry without = InMemoryConsortium.entry("Patient", link.entry().id(), "\"active\":false");
         Map<String, Optional<ChangeId>> bases = Map.of(without.name(), Optional.of(version(link)));
@@ -161,7 +161,7 @@ class JoinedCardsTest extends InMemoryConsortiumTestBase {
         assertThat(links("hospital-b")).isEmpty();
     }
 
-    private ChangeId version(Link link) {
+    private ChangeId version(CardLinkEntry link) {
         return read("hospital-a", session -> {
             ResourceRepository resources = new ResourceRepository(session);
             CurrentResourceVersion stored = resources
@@ -175,7 +175,7 @@ class JoinedCardsTest extends InMemoryConsortiumTestBase {
     void twinsWithSameIdentifierAreNotLinked() {
         consortium.openCard("hospital-b", InMemoryConsortium.entry("Patient", "b2", ADA.formatted("Eva")));
 
-        assertThat(links("hospital-b")).extracting(Link::card).containsExactlyInAnyOrder(first, second);
+        assertThat(links("hospital-b")).extracting(CardLinkEntry::card).containsExactlyInAnyOrder(first, second);
     }
 
     @Test

@@ -20,11 +20,20 @@ public enum AuditAction {
     EMERGENCY,
     /** An emergency search that matched the patient. It discloses at most the id of the card. */
     EMERGENCY_SEARCH,
+    /** A provider's search for the other cards of its patient. It discloses at most the id of the card. */
+    TREATMENT_SEARCH,
+
+    /** The admission of a provider to the card, at the provider's request. */
+    ADMISSION,
+
     /** A request for the audit log by the patient or in her name. It discloses no entry of the card. */
     LOG_REQUEST;
 
     /** The description of the entry for an emergency search. */
     public static final String PATIENT_QUERY = "patient query";
+
+    /** The description of the entry for a provider's search. */
+    public static final String PATIENT_LOOKUP = "lookup";
 
     /** The HL7 PurposeOfUse code for a request by the patient. */
     public static final String PATIENT_REQUEST = "PATRQT";
@@ -51,6 +60,9 @@ public enum AuditAction {
         if (what.equals(PATIENT_QUERY)) {
             return EMERGENCY_SEARCH;
         }
+        if (what.equals(PATIENT_LOOKUP)) {
+            return TREATMENT_SEARCH;
+        }
         if (what.equals("emergency") || what.startsWith("emergency review ")) {
             return EMERGENCY;
         }
@@ -63,7 +75,7 @@ public enum AuditAction {
         if (what.startsWith("withdrawal ") || what.equals(GAP_DISMISSAL) || what.equals(GAP_REPORT)) {
             return WRITE;
         }
-        return SUBMISSIONS.stream()
+        return Stream.concat(SUBMISSIONS.stream(), Stream.of(ADMISSION))
                 .filter(action -> what.startsWith(action.wire() + " "))
                 .findFirst()
                 .orElse(READ);

@@ -198,6 +198,16 @@ public record AuditLogTable(SqlSession session) {
                 limit);
     }
 
+    /** Works like {@link #citations} for the admissions of providers. */
+    public List<LoggedAccess> admissions(long after, Instant before, int limit) {
+        return session.list(
+                SELECT + "WHERE number > ? AND at < ? AND what LIKE 'admission %' ORDER BY number LIMIT ?",
+                AuditLogTable::mapRow,
+                after,
+                before.toEpochMilli(),
+                limit);
+    }
+
     /** Returns the entry with the given sequence number, unless it is a redaction notice. */
     public Optional<LoggedAccess> find(long number) {
         return session.one(

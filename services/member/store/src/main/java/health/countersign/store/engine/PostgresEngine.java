@@ -47,7 +47,7 @@ public final class PostgresEngine implements DatabaseDialect {
             "GRANT SELECT, INSERT ON %2$s.erased_copies, %2$s.erased_copy_changes TO %3$s",
             "GRANT SELECT, INSERT ON %2$s.erasure_history TO %3$s",
             "GRANT SELECT, INSERT, UPDATE, DELETE ON %2$s.patient_groups, %2$s.patient_group_members TO %3$s",
-            "GRANT SELECT, INSERT, UPDATE, DELETE ON %2$s.import_gaps TO %3$s",
+            "GRANT SELECT, INSERT, UPDATE, DELETE ON %2$s.import_gaps, %2$s.remote_matches TO %3$s",
             "GRANT SELECT, INSERT ON %2$s.cursor_key TO %3$s",
             "GRANT SELECT, INSERT, DELETE ON %2$s.removal_log_state, %2$s.removed_resources TO %3$s",
             "GRANT UPDATE (what, reason) ON %2$s.read_records TO %3$s",

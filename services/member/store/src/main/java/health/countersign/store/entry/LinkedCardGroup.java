@@ -94,4 +94,17 @@ public final class LinkedCardGroup {
         Set<CardId> others = new LinkedCardGroup(resources, other).cards();
         return links().stream().noneMatch(link -> link.touches(others)) && !graph.areDifferent(cards, others);
     }
+
+    /** Returns the cards that a user has marked, on one of these cards, as belonging to another patient. */
+    public List<CardId> differentCards() {
+        return cards.stream()
+                .flatMap(card -> graph.identity(card).differentPeople().stream())
+                .filter(this::isDifferentFrom)
+                .toList();
+    }
+
+    /** Returns whether a user has decided that the given card belongs to another patient. */
+    public boolean isDifferentFrom(CardId other) {
+        return !cards.contains(other) && graph.areDifferent(cards, new LinkedCardGroup(resources, other).cards());
+    }
 }

@@ -1,6 +1,7 @@
 package health.countersign.store.ledger;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Proposal;
@@ -11,6 +12,7 @@ import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
 import health.countersign.store.proposal.TouchVersionTable;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Stores the cards that have been created on the ledger, and their parties. */
@@ -46,9 +48,16 @@ public record CardTable(SqlSession session) {
     /** Returns the organization that created a card. */
     public Optional<OrganizationId> opener(CardId card) {
         return session.one(
-                "SELECT p.author FROM cards c JOIN proposals p ON p.change_id = c.change_id WHERE c.card = ?",
-                row -> new OrganizationId(row.getString(1)),
-                card.value());
+                        "SELECT c.change_id, p.author FROM cards c LEFT JOIN proposals p ON p.change_id = c.change_id"
+                                + " WHERE c.card = ?",
+                        row -> Map.entry(new ChangeId(row.getString(1)), Optional.ofNullable(row.getString(2))),
+                        card.value())
+                // Only the ledger has the opening of a card that was never shared with this organization.
+                .flatMap(opening -> opening.getValue()
+                        .map(OrganizationId::new)
+                        .or(() -> new CommittedChangeTable(session)
+                                .find(opening.getKey())
+                                .map(change -> change.evidence().header().author())));
     }
 
     public void open(Proposal opening) {

@@ -27,7 +27,10 @@ public record LockedCardFinder(SqlSession session, OrganizationId self, Instant 
         /** The patient has opted out of sharing. */
         OPTED_OUT,
         /** This organization has received the card in an emergency, and has no access to it now. */
-        EMERGENCY_ENDED;
+        EMERGENCY_ENDED,
+
+        /** This organization was admitted to the card for a patient who has turned out to be another person. */
+        ADMISSION_REVOKED;
 
         private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
@@ -44,7 +47,9 @@ public record LockedCardFinder(SqlSession session, OrganizationId self, Instant 
                                 stored.terms().isInEffect(now) && stored.terms().appliesTo(self))
                         .map(LockedCardFinder::cause)
                         .min(Comparator.naturalOrder())
-                        .or(() -> Optional.of(Cause.EMERGENCY_ENDED).filter(cause -> hasEndedEmergency(card)));
+                        .or(() -> Optional.of(Cause.EMERGENCY_ENDED).filter(cause -> hasEndedEmergency(card)))
+                        .or(() -> Optional.of(Cause.ADMISSION_REVOKED)
+                                .filter(_ -> new RevokedAdmissionTable(session).isRevoked(card)));
     }
 
     /** Returns all locked cards. Use {@link #of} if the cards of interest are known. */
@@ -53,7 +58,9 @@ public record LockedCardFinder(SqlSession session, OrganizationId self, Instant 
                 .applyingTo(self, now).stream().map(RestrictionTable.StoredRestriction::card);
         Stream<CardId> expired = new PartialCardTable(session)
                 .cards(PartialCardTable.Cause.READER_ONLY).stream().filter(this::hasEndedEmergency);
-        return Stream.concat(restricted, expired).collect(Collectors.toSet());
+        return Stream.of(restricted, expired, new RevokedAdmissionTable(session).all())
+                .flatMap(cards -> cards)
+                .collect(Collectors.toSet());
     }
 
     private boolean hasEndedEmergency(CardId card) {

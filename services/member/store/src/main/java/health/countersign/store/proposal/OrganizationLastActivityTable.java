@@ -36,16 +36,17 @@ public record OrganizationLastActivityTable(SqlSession session) {
     }
 
     /**
-     * Returns up to {@code limit} proposals that were appended to Kafka between the two times, in order of arrival at
-     * this store. The list starts after the proposal whose local sequence number is {@code ord}. It covers only the
-     * recent proposals that {@link #last} searches, because the activity before them is unknown.
+     * Returns up to {@code limit} proposals that were last appended to Kafka after {@code from}, and first before
+     * {@code until}, in order of arrival at this store. The list starts after the proposal whose local sequence number
+     * is {@code ord}. It covers only the recent proposals that {@link #last} searches, because the activity before them
+     * is unknown.
      */
     public List<ChangeId> after(long ord, Instant from, Instant until, int limit) {
         long newest = session.one("SELECT MAX(ord) FROM proposals", row -> row.getLong(1))
                 .orElse(0L);
         return session.list(
-                "SELECT change_id FROM proposals WHERE recovered = 0"
-                        + " AND ord > ? AND appended > ? AND appended < ? ORDER BY ord LIMIT ?",
+                "SELECT change_id FROM proposals WHERE recovered = 0" + " AND ord > ? AND appended > ? AND "
+                        + ProposalTable.FIRST_APPEND + " < ? ORDER BY ord LIMIT ?",
                 row -> new ChangeId(row.getString(1)),
                 Math.max(ord, newest - MAX_SCANNED),
                 from.toEpochMilli(),

@@ -32,7 +32,7 @@ public record ProposalTable(SqlSession session) {
     private static final int CONTENT_BATCH_SIZE = 20;
     private static final String SELECT = "SELECT p.ord, p.state, p.content, p.appended, s.header, s.signature,"
             + " s.ciphertext, p.outcome, p.replaced_by FROM proposals p JOIN signed_proposals s ON s.ord = p.ord ";
-    private static final String FIRST_APPEND = "CASE WHEN first_appended > 0 THEN first_appended ELSE appended END";
+    static final String FIRST_APPEND = "CASE WHEN first_appended > 0 THEN first_appended ELSE appended END";
     private static final String KEEP_FIRST_APPEND = "first_appended = " + FIRST_APPEND;
     private static final String SUMMARY = "SELECT change_id, card, section, author, state, appended FROM proposals ";
 

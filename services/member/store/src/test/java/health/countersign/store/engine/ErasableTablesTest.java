@@ -43,6 +43,8 @@ class ErasableTablesTest {
             "link_review_start",
             "meta",
             "partial_cards",
+            "patient_lookups",
+            "revoked_admissions",
             "pending_touches",
             "proposals",
             "reads",
@@ -72,6 +74,7 @@ class ErasableTablesTest {
             "patient_group_members",
             "patient_groups",
             "read_records",
+            "remote_matches",
             "removal_log_state",
             // Holds the encrypted ids of erased resources for a limited time, and only for bulk exports.
             "removed_resources",

@@ -1,4 +1,4 @@
-package health.countersign.member.submit;
+package health.countersign.member.party;
 
 import static health.countersign.ledger.LedgerConsortiumFixture.CLINIC;
 import static health.countersign.ledger.LedgerConsortiumFixture.HOSPITAL_A;
@@ -27,7 +27,7 @@ class DefaultPartySelectorTest {
 
     @Test
     void withoutPartnersEveryMemberIsAParty() {
-        assertThat(DefaultPartySelector.of(Epoch.first(original), HOSPITAL_A, List.of()))
+        assertThat(DefaultPartySelector.of(Epoch.first(original), List::of, HOSPITAL_A, List.of()))
                 .isEqualTo(Parties.ALL);
     }
 
@@ -65,7 +65,8 @@ class DefaultPartySelectorTest {
         assertThat(ConsortiumDocument.of(document.tree())).isEqualTo(document);
         byte[] patient =
                 ("{'resourceType':'Patient'" + more + "}").replace('\'', '"').getBytes(UTF_8);
-        return DefaultPartySelector.of(Epoch.first(document), HOSPITAL_A, List.of(FhirJsonCodec.read(patient)))
+        return DefaultPartySelector.of(
+                        Epoch.first(document), List::of, HOSPITAL_A, List.of(FhirJsonCodec.read(patient)))
                 .listed()
                 .orElseThrow();
     }

@@ -1,0 +1,202 @@
+package health.countersign.member.party;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Epoch;
+import health.countersign.domain.Handover;
+import health.countersign.domain.Organization;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Parties;
+import health.countersign.domain.Section;
+import health.countersign.member.card.CardRestrictions;
+import health.countersign.member.card.HandoverCause;
+import health.countersign.member.card.PartyHistory;
+import health.countersign.member.card.PayerAudience;
+import health.countersign.member.identity.LocalMember;
+import health.countersign.member.profile.OfficeFinder;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.LinkedCardFinder;
+import health.countersign.store.entry.LinkedCardGroup;
+import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.MissingContentTable;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Plans the handovers by which a card's parties follow the patient. A plan joins when its coverage is presented, and
+ * leaves when it ends. A party leaves if it was added for another patient. An instance serves one request.
+ */
+public final class CarePartyPlanner {
+    private final LocalMember self;
+    private final Epoch epoch;
+    private final SqlSession session;
+    private final Instant now;
+    private final LinkedCardGroup person;
+    private final PartyHistory history;
+    private final List<CoverageStatement> statements;
+
+    public CarePartyPlanner(LocalMember self, Epoch epoch, SqlSession session, CardId card, Instant now) {
+        this.self = self;
+        this.epoch = epoch;
+        this.session = session;
+        this.now = now;
+        this.person = new LinkedCardFinder(session).person(card);
+        this.history = new PartyHistory(self, session, card);
+        this.statements = new CoverageStatementReader(epoch, session).of(person.undisputed());
+    }
+
+    /** Returns the next handover, or empty if the card needs none. */
+    public Optional<PlannedHandover> next(Parties parties) {
+        List<OrganizationId> before = epoch.members(parties);
+        return revocation(before)
+                .or(() -> lacksStatements() ? Optional.empty() : plans(before))
+                .filter(planned -> epoch.canBeWritten(
+                        Section.IDENTITY, Parties.of(planned.handover().parties())));
+    }
+
+    /** Returns the next time at which a coverage ends. */
+    public Optional<Instant> nextEnd() {
+        return statements.stream()
+                .flatMap(statement -> statement.end().stream())
+                .filter(now::isBefore)
+                .min(Comparator.naturalOrder());
+    }
+
+    public Optional<PlanStatus> statusOf(OrganizationId plan) {
+        return PlanStatus.of(plan, statements, now);
+    }
+
+    public boolean hasOwnCoverage(OrganizationId plan) {
+        return statements.stream().anyMatch(each -> each.isOwn() && each.plan().equals(Optional.of(plan)));
+    }
+
+    private Optional<PlannedHandover> revocation(List<OrganizationId> before) {
+        List<OrganizationId> after = before.stream()
+                .filter(party -> !wasAdmittedForAnother(party) && !coversOnlyAnother(party))
+                .toList();
+        return Optional.of(after)
+                .filter(next -> !next.equals(before))
+                .map(next -> new PlannedHandover(
+                        new Handover(next, false),
+                        HandoverCause.of(HandoverCause.Kind.REVOCATION),
+                        "a party was added for another patient"));
+    }
+
+    private boolean wasAdmittedForAnother(OrganizationId party) {
+        return history.lastStepOf(party)
+                .filter(step -> step.is(HandoverCause.Kind.ADMISSION))
+                .flatMap(step -> step.cause().flatMap(HandoverCause::card))
+                .filter(person::isDifferentFrom)
+                .isPresent();
+    }
+
+    private boolean coversOnlyAnother(OrganizationId party) {
+        return history.lastStepOf(party)
+                        .filter(step -> step.is(HandoverCause.Kind.COVERAGE))
+                        .isPresent()
+                && statusOf(party).isEmpty()
+                && PlanStatus.of(party, new CoverageStatementReader(epoch, session).of(person.differentCards()), now)
+                        .isPresent()
+                && !lacksStatements();
+    }
+
+    private boolean lacksStatements() {
+        MissingContentTable missing = new MissingContentTable(session);
+        return !self.reads(Section.INSURANCE)
+                || person.cards().stream()
+                        .anyMatch(each -> missing.isAwaited(each, Section.IDENTITY)
+                                || missing.isAwaited(each, Section.INSURANCE));
+    }
+
+    private Optional<PlannedHandover> plans(List<OrganizationId> before) {
+        List<OrganizationId> after = epoch.document().organizations().stream()
+                .filter(member -> before.contains(member.id()) ? !leaves(member) : joins(member))
+                .map(Organization::id)
+                .toList();
+        boolean adds = !before.containsAll(after);
+        return Optional.of(after)
+                .filter(next -> !next.equals(before))
+                .map(next -> new PlannedHandover(
+                        new Handover(next, adds),
+                        HandoverCause.of(HandoverCause.Kind.COVERAGE),
+                        adds ? "the patient has presented a coverage" : "the patient's coverage has ended"));
+    }
+
+    private boolean joins(Organization member) {
+        OrganizationId plan = member.id();
+        return member.isInsurer()
+                && statusOf(plan)
+                        .filter(status -> status.covers() && isNews(plan, status))
+                        .isPresent()
+                && person.cards().stream()
+                        .noneMatch(each -> CardRestrictions.forAuthor(session, each, now, Set.of())
+                                .applyTo(plan));
+    }
+
+    private boolean leaves(Organization member) {
+        return member.isInsurer()
+                && !member.isProvider()
+                && statusOf(member.id())
+                        .map(status -> !status.covers() && isNews(member.id(), status))
+                        .orElseGet(() -> mayReverse(member.id()));
+    }
+
+    /** A person's handover stands until a later statement. */
+    private boolean isNews(OrganizationId plan, PlanStatus status) {
+        return history.lastStepOf(plan).stream().allMatch(step -> step.height() <= status.since()) || mayReverse(plan);
+    }
+
+    /** Parties that hold different cards of the patient would reverse each other's handovers forever. */
+    private boolean mayReverse(OrganizationId plan) {
+        return history.lastStepOf(plan)
+                        .filter(step -> step.is(HandoverCause.Kind.COVERAGE))
+                        .isPresent()
+                && !person.hasUnavailableCard()
+                && person.cards().stream().noneMatch(new ResourceRepository(session)::isReadOnly);
+    }
+
+    /**
+     * Returns the plans and billing offices among the parties that have nothing to do with the patient, or no longer.
+     * A member that has written to one of her cards, or has a claim there, is related until its coverage ends.
+     */
+    public List<OrganizationId> unrelated(Parties parties) {
+        if (lacksStatements()) {
+            return List.of();
+        }
+        Set<OrganizationId> involved = new HashSet<>();
+        person.cards().stream()
+                .flatMap(new CommittedChangeTable(session)::stream)
+                .map(change -> change.evidence().header())
+                .filter(header -> header.handover().isEmpty())
+                .forEach(header -> {
+                    involved.add(header.author());
+                    header.relationship().ifPresent(sides -> involved.addAll(sides.sides()));
+                    header.audience()
+                            .filter(_ -> header.section().holdsClaims())
+                            .ifPresent(audience -> audience.members().stream()
+                                    .filter(new PayerAudience(epoch)::isInsurer)
+                                    .forEach(involved::add));
+                });
+        OfficeFinder offices = new OfficeFinder(epoch, session);
+        return epoch.members(parties).stream()
+                .filter(party -> !epoch.document().writes(party, Section.IDENTITY))
+                .filter(party -> statusOf(party).map(status -> !status.covers()).orElse(!involved.contains(party)))
+                .filter(party -> involved.stream()
+                        .filter(member -> epoch.document().writes(member, Section.IDENTITY))
+                        .noneMatch(provider -> offices.isOffice(party, provider)))
+                .filter(party -> !isNeeded(party, parties))
+                .toList();
+    }
+
+    private boolean isNeeded(OrganizationId party, Parties parties) {
+        Parties others = Parties.of(epoch.members(parties).stream()
+                .filter(member -> !member.equals(party))
+                .toList());
+        return !DefaultPartySelector.approvable(epoch, others, self.id())
+                .containsAll(DefaultPartySelector.approvable(epoch, parties, self.id()));
+    }
+}
