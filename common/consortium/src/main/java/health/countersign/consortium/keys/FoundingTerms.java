@@ -143,8 +143,8 @@ public record FoundingTerms(
     /**
      * Returns an agreement with the default terms. Each section of a card is writable by one role; for example, only
      * billing offices write the billing section. The {@linkplain DefaultBatchSignaturePolicy#policyFor default signers}
-     * sign batches, and there is one lane for every {@value #FOUNDERS_PER_LANE} founders, rounded up. A card's parties
-     * follow the patient.
+     * sign batches, and there is one lane for every {@value #FOUNDERS_PER_LANE} founders, rounded up. The sharing term
+     * is {@code treatment}.
      *
      * @throws IllegalArgumentException if a founder has a role that the default terms do not cover
      */

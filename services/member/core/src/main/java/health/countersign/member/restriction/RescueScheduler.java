@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
  * {@link RestrictionPlanner}. A card that is not on the ledger yet has no handover, so it is opened again instead.
  */
 public record RescueScheduler(LocalMember self, StoreExecutor store, Submitter submitter, InstantSource clock) {
-    /** How long a write waits before its card is examined. */
+    /** The minimum age of a pending write whose card is checked for silent approvers. */
     private static final Duration MIN_WAIT = Duration.ofSeconds(5);
 
     /**

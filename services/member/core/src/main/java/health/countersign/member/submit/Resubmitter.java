@@ -261,7 +261,7 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
         // Do not resubmit a proposal that has been overtaken since its first attempt. That is the case if another
         // change has modified the same data. For a handover, it is also the case if another change has already replaced
         // the card's parties.
-        // A rescue is planned anew if it is still needed.
+        // The planner creates a new rescue if the card still needs one.
         if (bases.isEmpty()
                 || header.substitute().isPresent()
                 || (header.handover().isPresent() && CardHandoverApplier.hasOutdatedParties(session, header))) {

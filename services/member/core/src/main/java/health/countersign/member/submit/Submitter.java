@@ -33,7 +33,7 @@ import java.util.function.LongSupplier;
  */
 public final class Submitter {
     public static final long TIMEOUT_MILLIS = 3_000;
-    /** How long a submission waits for the handover that it needs. */
+    /** The timeout for a handover that a submission depends on. */
     private static final long HANDOVER_MILLIS = 10_000;
 
     private static final long ADMISSION_RETRY_MILLIS = 50;
