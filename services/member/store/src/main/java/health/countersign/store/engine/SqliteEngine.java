@@ -11,8 +11,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.LinkedBlockingDeque;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteOpenMode;
@@ -32,7 +32,9 @@ public final class SqliteEngine implements DatabaseDialect {
     private final SqliteFileRewriter auditLogRewriter;
     private final Path file;
     private final SqlSession writer;
-    private final BlockingQueue<SqlSession> idle = new ArrayBlockingQueue<>(READERS);
+
+    /** The last connection to be released is used next, because it has the prepared statements and the cached pages. */
+    private final BlockingDeque<SqlSession> idle = new LinkedBlockingDeque<>(READERS);
 
     private SqliteEngine(
             SQLiteDataSource source,
@@ -103,7 +105,7 @@ public final class SqliteEngine implements DatabaseDialect {
     @Override
     public void release(SqlSession session) {
         if (session != writer) {
-            idle.add(session);
+            idle.addFirst(session);
         }
     }
 
