@@ -1,6 +1,7 @@
 package health.countersign.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import health.countersign.domain.Sha256;
 import health.countersign.platform.settings.Secret;
@@ -10,6 +11,7 @@ import health.countersign.processes.TestPrerequisiteCheck;
 import health.countersign.store.engine.PostgresSettings;
 import health.countersign.store.engine.PostgresSettings.Login;
 import health.countersign.store.engine.PostgresSettings.Timeouts;
+import health.countersign.store.engine.ReadModelDatabaseSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -29,11 +31,14 @@ public final class PostgresTestServer implements AutoCloseable {
     private static final Secret PASSWORD = new Secret("a word for tests");
     private static final String SERVICE = "service";
     private static final String MIGRATOR = "maker";
+    private static final String TEMPLATE = "migrated";
+    private static final String COPY_SCHEMA = "view";
     private static final int READERS = 4;
 
     private final PostgresServer server;
     private final Path directory;
     private int schemaCount;
+    private int copyCount;
 
     private PostgresTestServer(PostgresServer server, Path directory) {
         this.server = server;
@@ -64,11 +69,38 @@ public final class PostgresTestServer implements AutoCloseable {
 
     public PostgresSettings fresh(Timeouts timeouts, int readers) {
         schemaCount++;
+        return settings(DATABASE, "view" + schemaCount, timeouts, readers);
+    }
+
+    /**
+     * Returns the settings of an empty store in its own database, whose schema is already current. Copying a database
+     * takes a fraction of the work of running all migrations.
+     */
+    public PostgresSettings migrated() {
+        Timeouts timeouts = Settings.of(Timeouts.class, Map.of());
+        if (copyCount == 0) {
+            server.createDatabase(TEMPLATE, MIGRATOR, List.of(SERVICE));
+            ReadModelDatabaseSettings template =
+                    ReadModelDatabaseSettings.postgres(settings(TEMPLATE, COPY_SCHEMA, timeouts, READERS));
+            assertDoesNotThrow(() -> Database.open(template).close());
+        }
+        copyCount++;
+        String database = "copy" + copyCount;
+        // A copy has the privileges on the template's tables, but not those on the database itself.
+        server.execute("postgres", """
+                CREATE DATABASE %1$s OWNER %2$s TEMPLATE %3$s;
+                REVOKE ALL ON DATABASE %1$s FROM PUBLIC;
+                GRANT CONNECT ON DATABASE %1$s TO %4$s;
+                """.formatted(database, MIGRATOR, TEMPLATE, SERVICE));
+        return settings(database, COPY_SCHEMA, timeouts, READERS);
+    }
+
+    private PostgresSettings settings(String database, String schema, Timeouts timeouts, int readers) {
         return new PostgresSettings(
-                server.url(DATABASE),
+                server.url(database),
                 SERVICE,
                 Optional.of(PASSWORD),
-                "view" + schemaCount,
+                schema,
                 Optional.of(new Login(MIGRATOR, Optional.of(PASSWORD))),
                 readers,
                 timeouts);

@@ -18,6 +18,6 @@ class CheckPostgresIT extends CheckErasureTest {
 
     @Override
     protected InMemoryConsortium newConsortium() throws Exception {
-        return new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.fresh()));
+        return new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.migrated()));
     }
 }

@@ -29,7 +29,7 @@ class IncrementalIndexPostgresIT extends IncrementalIndexTest {
         return new InMemoryConsortium(
                 directory,
                 id -> id.value().equals(OFFICE)
-                        ? ReadModelDatabaseSettings.postgres(postgres.fresh())
+                        ? ReadModelDatabaseSettings.postgres(postgres.migrated())
                         : assertDoesNotThrow(() -> TestStoreFactory.empty(directory.resolve(id.value()))));
     }
 }

@@ -30,7 +30,7 @@ class ReceivableIndexPostgresIT extends ReceivableIndexTest {
         return new InMemoryConsortium(
                 directory,
                 id -> Set.of(OFFICE, CLINIC).contains(id.value())
-                        ? ReadModelDatabaseSettings.postgres(postgres.fresh())
+                        ? ReadModelDatabaseSettings.postgres(postgres.migrated())
                         : assertDoesNotThrow(() -> TestStoreFactory.empty(directory.resolve(id.value()))));
     }
 }

@@ -31,7 +31,7 @@ class AuthorizationListPostgresIT extends AuthorizationListTest {
         return new InMemoryConsortium(
                 directory,
                 id -> OFFICE.equals(id.value())
-                        ? ReadModelDatabaseSettings.postgres(postgres.fresh())
+                        ? ReadModelDatabaseSettings.postgres(postgres.migrated())
                         : assertDoesNotThrow(() -> TestStoreFactory.empty(directory.resolve(id.value()))));
     }
 }
