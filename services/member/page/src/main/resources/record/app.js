@@ -9,7 +9,7 @@ import { askReason, Emergency } from './emergency.js';
 import { findPart } from './find.js';
 import { guardianPatientsPart } from './guardian.js';
 import { button, failure, link } from './parts.js';
-import { isGuardian, isPatientOrGuardian, isScopeLimited } from './permissions.js';
+import { isGuardian, isPatientOrGuardian, isScopeLimited, isSite } from './permissions.js';
 import { readRecord } from './record.js';
 import { Problem, Server } from './server.js';
 import { language, others, speak, words } from './words.js';
@@ -63,11 +63,11 @@ class Page {
 
   head() {
     const isStaffWithFullAccess = !this.isPatient && !this.isLimited;
-    const mayRequestEmergency = isStaffWithFullAccess && this.consortium.reads(this.organization, 'medical');
+    const mayRequestEmergency = isStaffWithFullAccess && !isSite(this.access.claims) && this.consortium.reads(this.organization, 'medical');
     top.replaceChildren(
       el('a', { class: 'skip', href: '#main' }, words.skip),
       menuButton(),
-      brand(this.consortium.name(this.organization)),
+      brand([this.consortium.name(this.organization), this.access.claims.hosted_site].filter(Boolean).join(' / ')),
       el('nav', { 'aria-label': words.mainMenu }, isGuardian(this.access.claims) && link(words.guardianPatients, ''), !this.isPatient && link(words.find, ''),
         isStaffWithFullAccess && link(words.workLists, '?worklists'), button(words.print, () => print()),
         mayRequestEmergency && button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card)), { class: 'urgent' })),

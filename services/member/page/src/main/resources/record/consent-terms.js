@@ -5,7 +5,7 @@ import { many } from './format/json.js';
 /** @typedef {import('./view.js').Entry} Entry */
 /** @typedef {'R' | 'V'} Level restricted or very restricted; V includes R */
 /** @typedef {{excluded: string[], from?: string, until?: string}} Restriction an opt-out if `excluded` is empty */
-/** @typedef {{restrictions: Restriction[], guardians: string[], stricter: boolean}} Refusal how the service enforces a Consent */
+/** @typedef {{restrictions: Restriction[], guardians: string[], sites?: string[], stricter: boolean}} Refusal how the service enforces a Consent */
 /** @typedef {{policy: 'OPTIN' | 'OPTOUT', provision: object}} Terms */
 
 export const ORGANIZATIONS = 'https://countersign.health/organizations';

@@ -18,6 +18,7 @@ import { words } from './words.js';
  * @property {Patient[]} patients
  * @property {string[]} [linkedBy]
  * @property {string} [provider] the creator of the second card, if this organization does not have its Patient
+ * @property {string} [site] the name of that member's site, if the site has created the card
  * @property {boolean} [needsConsent]
  */
 
@@ -86,7 +87,7 @@ function decisionButtons(view, pair) {
 export function pairItem(view, pair) {
   return el('li', { class: 'pair' }, el('h2', {}, words.pairKinds[pair.kind]),
     pair.linkedBy?.length ? quiet(words.linkedBy(view.consortium.names(pair.linkedBy))) : null,
-    pair.provider ? el('p', {}, words.recordAt(view.consortium.name(pair.provider))) : null,
+    pair.provider ? el('p', {}, words.recordAt(pair.site ?? view.consortium.name(pair.provider))) : null,
     comparisonTable(pair), el('p', { class: 'quiet', lang: 'en' }, pair.reasons.join(' ')), decisionButtons(view, pair));
 }
 

@@ -1,5 +1,6 @@
 // Every version of every entry, the newest first, with what it changed; and the erasures.
 
+import { authorName } from './attribution.js';
 import { el } from './element.js';
 import { entryName } from './entries.js';
 import { loadStructures } from './format/elements.js';
@@ -37,7 +38,7 @@ const what = (each, view) => [
 
 const version = (view) => (each) => [
   each.erasure ? el('strong', {}, erasureOf(each)) : what(each, view),
-  el('small', {}, [view.consortium.name(each.author), each.at && formatInstant(each.at)].filter(Boolean).join(', ')),
+  el('small', {}, [authorName(each.author, each.entries?.[0]?.resource, view), each.at && formatInstant(each.at)].filter(Boolean).join(', ')),
   each.approvals?.length > 0 && el('small', {}, words.countersignedBy(view.consortium.names(each.approvals.map(({ organization }) => organization)))),
 ];
 

@@ -3,7 +3,7 @@
 
 import { many } from './format/json.js';
 
-/** @typedef {{patient?: string, fhirUser?: unknown, profile?: unknown, guardian_of?: unknown, scope?: string | string[], scp?: string | string[], roles?: string | string[]}} Claims */
+/** @typedef {{patient?: string, fhirUser?: unknown, profile?: unknown, guardian_of?: unknown, hosted_site?: string, scope?: string | string[], scp?: string | string[], roles?: string | string[]}} Claims */
 
 /** A SMART App Launch scope, with its resource type and its permissions. A query may follow. */
 const SMART_SCOPE = /^(?:patient|user|system)\/(\w+|\*)\.(read|write|\*|c?r?u?d?s?)(\?.*)?$/;
@@ -11,8 +11,16 @@ const SMART_SCOPE = /^(?:patient|user|system)\/(\w+|\*)\.(read|write|\*|c?r?u?d?
 /** @type {Record<string, string>} */
 const VERSION_1_PERMISSIONS = { read: 'rs', write: 'cud', '*': 'cruds' };
 
-/** @type {(claims: Claims) => string[]} */
-const scopes = ({ scope, scp, roles }) => many(scope ?? scp ?? roles).flatMap((each) => String(each).split(' '));
+/** @type {(claims: Claims) => boolean} */
+export const isSite = (claims) => Boolean(claims.hosted_site);
+
+/**
+ * Within its site, a site's token has the rights of a member's staff.
+ *
+ * @type {(claims: Claims) => string[]}
+ */
+const scopes = ({ scope, scp, roles }) => many(scope ?? scp ?? roles).flatMap((each) => String(each).split(' '))
+  .map((each) => each.replace(/^site:/, 'cards:'));
 
 /** @param {Claims} claims */
 const smartScopes = (claims) => scopes(claims).flatMap((scope) => {

@@ -1,5 +1,6 @@
 // What waits for whom, and what was not accepted, with its content and the reasons.
 
+import { authorName } from './attribution.js';
 import { reasons } from './change.js';
 import { answerRefusal } from './edit.js';
 import { el } from './element.js';
@@ -37,7 +38,7 @@ export function waitingPart(view) {
   return part(words.waiting, list(unconfirmed, (entry) => [
     el('strong', {}, view.record.title(entry)), el('div', {}, summarize(view.record.read(entry))),
     el('div', { class: 'state' }, where(entry, view)),
-    el('small', {}, words.recordedBy(view.consortium.name(entry.author), entry.at && formatInstant(entry.at))),
+    el('small', {}, words.recordedBy(authorName(entry.author, entry.resource, view), entry.at && formatInstant(entry.at))),
     mayCorrect(view.claims) && entry.author === organization && entry.state !== 'endorsed' && withdraw(entry.version, view),
   ]));
 }
@@ -78,7 +79,7 @@ export const describeFailure = (report, { consortium, record }) => [
 const lost = (view) => (report) => [
   describeFailure(report, view),
   !view.isPatient && report.author === view.record.organization && view.record.isOwn(report.card) && report.entries?.length > 0 && button(words.answer, () => answerRefusal(report, view)),
-  el('small', {}, words.recordedBy(view.consortium.name(report.author), report.at && formatInstant(report.at))),
+  el('small', {}, words.recordedBy(authorName(report.author, report.entries?.[0]?.resource, view), report.at && formatInstant(report.at))),
 ];
 
 /** A change that was proposed again under another id is not lost. */

@@ -85,12 +85,12 @@ function openOptOutDialog(view) {
  * @param {View['consortium']} consortium
  * @returns {string[]}
  */
-export function refusalEffects({ restrictions, guardians, stricter }, consortium) {
+export function refusalEffects({ restrictions, guardians, sites = [], stricter }, consortium) {
   const sentences = restrictions.map(({ excluded, from, until }) => {
     const period = words.period(formatDateTime(from), formatDateTime(until));
     return excluded.length === 0 ? words.optOutEffect(period) : words.exclusionEffect(consortium.names(excluded), period);
   });
-  return [...sentences, ...guardians.map(words.guardianRefused), ...stricter ? [words.refusalStricter] : []];
+  return [...sentences, ...sites.map((site) => words.exclusionEffect(site, '')), ...guardians.map(words.guardianRefused), ...stricter ? [words.refusalStricter] : []];
 }
 
 /**
@@ -100,7 +100,7 @@ export function refusalEffects({ restrictions, guardians, stricter }, consortium
 function refusalRow(entry, view) {
   const refusal = /** @type {import('./consent-terms.js').Refusal} */ (entry.refusal);
   const excluded = [...new Set(refusal.restrictions.flatMap((each) => each.excluded))];
-  const who = [view.consortium.names(excluded), ...refusal.guardians].filter(Boolean).join(', ');
+  const who = [view.consortium.names(excluded), ...refusal.sites ?? [], ...refusal.guardians].filter(Boolean).join(', ');
   const [heading, label, question] = refusal.restrictions.some((each) => each.excluded.length === 0)
     ? [words.optOutHeading, words.optOutEnd, words.optOutEndAsk] : [words.exclusionOf(who), words.exclusionEnd, words.exclusionEndAsk(who)];
   // Reviewers refuse a change with which an organization lifts its own exclusion, unless it has published that itself.

@@ -11,7 +11,7 @@ import { downloadPart } from './download/download.js';
 import { emergencyHistoryPart } from './emergency-history.js';
 import { historyPart } from './history.js';
 import { onScreen } from './parts.js';
-import { mayRead } from './permissions.js';
+import { isSite, mayRead } from './permissions.js';
 import { refusedPart, waitingPart } from './proposals.js';
 import { readsPart } from './reads.js';
 import { restrictedEntriesPart } from './restricted-entries.js';
@@ -29,6 +29,8 @@ import { sharingPart } from './sharing.js';
 
 /** @type {(section: string, ...types: string[]) => (view: View) => boolean} */
 const reads = (section, ...types) => ({ record, claims }) => !record.isErased && record.reads(section) && mayRead(claims, ...types);
+
+const readsBills = reads('billing', 'Claim', 'ClaimResponse', 'ExplanationOfBenefit', 'PaymentNotice');
 
 /** @type {(view: View) => boolean} */
 const hasSummary = ({ record }) => !record.isErased && record.reads('medical');
@@ -63,7 +65,7 @@ export const TABS = [
   { id: 'medications', isShown: reads('medical', 'MedicationRequest', 'MedicationStatement'), render: medicationsTab },
   { id: 'documents', isShown: reads('medical', ...DOCUMENT_TYPES), render: documentsTab },
   { id: 'visits', isShown: reads('medical', 'Encounter', 'Appointment'), render: visitsTab },
-  { id: 'billing', isShown: reads('billing', 'Claim', 'ClaimResponse', 'ExplanationOfBenefit', 'PaymentNotice'), render: (view) => [billingTab(view), !hasSummary(view) && onScreen(otherEntriesPart(view))] },
+  { id: 'billing', isShown: (view) => !isSite(view.claims) && readsBills(view), render: (view) => [billingTab(view), !hasSummary(view) && onScreen(otherEntriesPart(view))] },
   { id: 'sharing', isShown: (view) => !view.isLimited || mayRead(view.claims, 'Consent', 'Patient'), render: sharing },
   { id: 'history', isShown: () => true, render: history },
 ];

@@ -62,6 +62,19 @@ class SharingIT {
         write(PLAN, endedCoverage());
         eventually(() -> assertThat(parties()).containsExactly(OFFICE, CLINIC, HOSPITAL, PARTNER));
         assertBothVerifiersAcceptPack();
+        assertNewSiteLacksTheCard();
+    }
+
+    private void assertNewSiteLacksTheCard() {
+        cli.run("site", "add", "south", "--name", "South Orthopedics", "--as", HOSPITAL)
+                .ok();
+        cli.run("site", "add", "south", "--name", "Southern Eye Care", "--as", HOSPITAL)
+                .is(1, "exists as 'South Orthopedics'");
+        String token = cli.run("token", HOSPITAL, "--site", "south").ok().text().strip();
+
+        assertThat(cli.run("card", card, "--as", HOSPITAL, "--token", token).text())
+                .doesNotContain("Penicillin");
+        assertThat(cli.run("card", card, "--as", HOSPITAL).ok().text()).contains("Penicillin");
     }
 
     @Test

@@ -5,7 +5,7 @@ import { authorizationReport } from '../authorization/report.js';
 import { pairItem } from '../duplicates.js';
 import { el } from '../element.js';
 import { link, quiet } from '../parts.js';
-import { mayUse } from '../permissions.js';
+import { isSite, mayUse } from '../permissions.js';
 import { words as shared } from '../words.js';
 import { claimsList } from './claims.js';
 import { emergenciesList } from './emergencies.js';
@@ -62,7 +62,8 @@ const LISTS = [
 ];
 
 /** @type {(list: WorkList, context: Context) => string | null} */
-function whyUnavailable({ scope, sections, roles }, { claims, consortium, organization }) {
+function whyUnavailable({ name, scope, sections, roles }, { claims, consortium, organization }) {
+  if (isSite(claims) && name !== 'duplicates') return words.notForSite;
   if (!sections.every((section) => consortium.reads(organization, section))) return words.notForOrganization;
   if (roles && !roles.some((role) => consortium.hasRole(organization, role))) return words.notForRole;
   return mayUse(claims, scope) ? null : words.needsScope(scope);

@@ -162,7 +162,7 @@ public final class ChartRecord {
     }
 
     private RecordEntry<ObjectNode> entryOf(String card, ObjectNode node) {
-        String author = text(node, "author");
+        String author = firstOf(text(node, "site"), text(node, "author"));
         return new RecordEntry<>(node, card, text(node, "version"), author, node.path("resource"), contextOf(card))
                 .withAuthors(() -> List.of(firstOf(text(node, "firstAuthor"), author), author));
     }

@@ -4,6 +4,7 @@ import static health.countersign.platform.auth.TokenException.require;
 
 import health.countersign.domain.BoundedMap;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.platform.auth.AuthSettings.Issuer;
 import health.countersign.platform.auth.TokenException.Reason;
 import io.vertx.core.Future;
@@ -226,6 +227,10 @@ public final class Authenticator {
         Instant now = clock.instant();
         Optional<String> launchPatient = token.claim("patient");
         Set<String> scopes = token.scopes(issuer.flatMap(Issuer::scopeClaim));
+        String subject = token.subject(issuer.flatMap(Issuer::subjectClaim));
+        if (token.claims().containsKey(SiteScopes.CLAIM)) {
+            return Caller.ofSite(site(token, organization), scopes, subject, now);
+        }
         CallerRole role = token.guardianships().isPresent()
                 ? CallerRole.GUARDIAN
                 : TokenUser.of(token).role(launchPatient, Caller.hasStaffScope(scopes));
@@ -239,14 +244,21 @@ public final class Authenticator {
         Caller caller = new Caller(
                 organization,
                 scopes,
-                token.subject(issuer.flatMap(Issuer::subjectClaim)),
+                subject,
                 // In a guardian's token, the patient claim must not make the guardian a patient.
                 launchPatient.filter(id -> guardianOf.isEmpty()),
                 guardianOf,
                 role,
+                Optional.empty(),
                 now);
         // SMART also grants user/ scopes to patients, but here those scopes would reach every patient's record.
         return caller.isPatient() ? caller.asPatient(launchPatient.orElseThrow()) : caller;
+    }
+
+    private static SiteId site(UnverifiedJwt token, OrganizationId host) {
+        return token.singleValue(SiteScopes.CLAIM)
+                .flatMap(name -> SiteId.parse(host + "/" + name))
+                .orElseThrow(() -> new TokenException(Reason.ORGANIZATION));
     }
 
     /** Returns the time at which the token expires or the next of its guardianships ends, whichever is earlier. */

@@ -1,6 +1,8 @@
 package health.countersign.platform.auth;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
+import health.countersign.domain.SiteId;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
  * @param subject the person or system within the organization
  * @param patient the id of the Patient to which the token's {@code patient/} scopes apply; empty for a guardian
  * @param guardianOf the ids of the Patients for whom a guardian may act now; absent if the caller is not a guardian
+ * @param site the site for which the caller works, unless it works for the organization itself
  * @param requestTime the time at which the request was authenticated. Every access decision for the request is made for
  *     this instant, so that a Consent cannot begin or end between two parts of one response.
  */
@@ -28,6 +31,7 @@ public record Caller(
         Optional<String> patient,
         Optional<Set<String>> guardianOf,
         CallerRole role,
+        Optional<SiteId> site,
         Instant requestTime) {
     private static final Pattern STAFF_SCOPE = Pattern.compile("cards:|audit:|user/|system/");
     private static final Map<String, Set<SmartScopeOperation>> CARD_SCOPES = Map.of(
@@ -59,6 +63,7 @@ public record Caller(
                 patient,
                 Optional.empty(),
                 patient.isPresent() && !hasStaffScope(scopes) ? CallerRole.PATIENT : CallerRole.STAFF,
+                Optional.empty(),
                 requestTime);
     }
 
@@ -68,7 +73,36 @@ public record Caller(
 
     /** Returns this caller as the sender of a later request with the same token. */
     public Caller at(Instant time) {
-        return new Caller(organization, scopes, subject, patient, guardianOf, role, time);
+        return new Caller(organization, scopes, subject, patient, guardianOf, role, site, time);
+    }
+
+    /**
+     * Returns a caller who works for a site. It has only the {@link SiteScopes}, which no route accepts until {@link
+     * #withinSite} has replaced them.
+     *
+     * @param user the person or system within the site
+     */
+    public static Caller ofSite(SiteId site, Set<String> scopes, String user, Instant requestTime) {
+        return new Caller(
+                site.host(),
+                scopes.stream().filter(SiteScopes.ALL::contains).collect(Collectors.toSet()),
+                site.name() + "/" + user,
+                Optional.empty(),
+                Optional.empty(),
+                CallerRole.STAFF,
+                Optional.of(site),
+                requestTime);
+    }
+
+    /** Returns this caller with the scopes of a member's staff. Use it only on routes that isolate its site. */
+    public Caller withinSite() {
+        return new Caller(
+                organization, SiteScopes.toMemberScopes(scopes), subject, patient, guardianOf, role, site, requestTime);
+    }
+
+    /** Returns the site or the organization for which the caller works. */
+    public Participant participant() {
+        return new Participant(organization, site);
     }
 
     /** Returns this caller as the given patient, with only its {@code patient/} scopes. */

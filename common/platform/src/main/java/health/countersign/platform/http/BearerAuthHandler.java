@@ -1,12 +1,14 @@
 package health.countersign.platform.http;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.platform.auth.Authenticator;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.TokenException;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,16 @@ public record BearerAuthHandler(Authenticator authenticator) implements Handler<
             throw Problems.unauthenticated();
         }
         return caller;
+    }
+
+    /** Returns the caller's site, or empty if the request has no caller or its caller works for a member. */
+    public static Optional<SiteId> site(RoutingContext context) {
+        return Optional.ofNullable(context.<Caller>get(KEY)).flatMap(Caller::site);
+    }
+
+    /** Replaces the caller with {@link Caller#withinSite}. */
+    public static void enterSite(RoutingContext context) {
+        setCaller(context, caller(context).withinSite());
     }
 
     /** Returns the caller, or fails with 403 if the caller lacks this scope. */

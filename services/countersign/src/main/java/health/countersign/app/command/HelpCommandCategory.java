@@ -14,7 +14,7 @@ public enum HelpCommandCategory {
             "For integrators and records staff",
             "submit card history status watch messages handover parties erasure token"),
     AUDITORS("For auditors", "export verify reads"),
-    OPERATORS("For operators", "consortium profile keys topics run backup restore missing-data install-rxnorm");
+    OPERATORS("For operators", "consortium profile site keys topics run backup restore missing-data install-rxnorm");
 
     private final String heading;
     private final String commands;

@@ -13,6 +13,7 @@ import health.countersign.app.command.card.WatchCommand;
 import health.countersign.app.command.consortium.ConsortiumCommand;
 import health.countersign.app.command.message.MessagesCommand;
 import health.countersign.app.command.profile.ProfileCommand;
+import health.countersign.app.command.profile.SiteCommand;
 import health.countersign.app.command.topics.TopicsCommand;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -38,6 +39,7 @@ public final class ProductRootCommand extends RootCommand {
                 HandoverCommand.class,
                 PartiesCommand.class,
                 ProfileCommand.class,
+                SiteCommand.class,
                 ErasureCommand.class,
                 WatchCommand.class,
                 StatusCommand.class,

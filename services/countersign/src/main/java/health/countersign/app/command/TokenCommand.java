@@ -9,8 +9,10 @@ import health.countersign.app.console.ExitCode;
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.auth.LocalTokenIssuer;
+import health.countersign.platform.auth.SiteScopes;
 import health.countersign.platform.auth.SmartScope;
 import health.countersign.platform.settings.Settings;
 import health.countersign.platform.settings.SettingsException;
@@ -42,6 +44,7 @@ import picocli.CommandLine.Parameters;
             "  curl -H \"Authorization: Bearer $(countersign token clinic)\" \\",
             "      http://127.0.0.1:8082/v1/cards",
             "  countersign token billing-office --at hospital-a",
+            "  countersign token hospital-a --site south",
             "  countersign token clinic --scope user/Patient.rs --lifetime 1h",
             "  countersign token clinic --patient 123 \\",
             "      --scope 'patient/Observation.rs?category=laboratory'",
@@ -101,6 +104,9 @@ public final class TokenCommand extends ConsoleCommand {
                     + " 123=2031-05-01T00:00:00Z. May be repeated.")
     private List<String> guardianOf = new ArrayList<>();
 
+    @Option(names = "--site", paramLabel = "ID", description = "Issue a token for one of the organization's sites.")
+    private String site;
+
     @Option(
             names = "--lifetime",
             paramLabel = "DURATION",
@@ -119,6 +125,10 @@ public final class TokenCommand extends ConsoleCommand {
     protected int run(Console console) {
         LocalKeyTokenIssuer issuer = LocalKeyTokenIssuer.of(directory.files()).withLifetime(parseLifetime());
         OrganizationId id = directory.member("ORGANIZATION", organization);
+        if (site != null) {
+            console.line(siteToken(issuer, id));
+            return ExitCode.OK;
+        }
         ArgumentCheck.requireOneOf(
                 "--scope",
                 scopes.stream()
@@ -140,6 +150,16 @@ public final class TokenCommand extends ConsoleCommand {
                     service == null ? issuer.token(id, subject, granted) : issuer.tokenAt(at, id, subject, granted));
         }
         return ExitCode.OK;
+    }
+
+    private String siteToken(LocalKeyTokenIssuer issuer, OrganizationId host) {
+        if (service != null || patient != null || !guardianOf.isEmpty() || cdsService != null) {
+            throw CommandFailure.usage("--site cannot be used with --at, --patient, --guardian-of or --cds-service");
+        }
+        SiteId id = ArgumentCheck.id(site, "a site", name -> new SiteId(host, name));
+        ArgumentCheck.requireOneOf("--scope", List.copyOf(scopes), new TreeSet<>(SiteScopes.ALL));
+        return issuer.withUserClaims(Map.of(SiteScopes.CLAIM, id.name()))
+                .token(host, subject, scopes.isEmpty() ? SiteScopes.ALL : scopes);
     }
 
     private String cdsClientJwt(LocalKeyTokenIssuer issuer, OrganizationId id) {

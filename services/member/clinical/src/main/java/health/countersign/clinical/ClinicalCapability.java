@@ -53,11 +53,20 @@ public final class ClinicalCapability implements Capability {
     @Override
     public void mount(Router router) {
         SharedApiDependencies member = fhir.member();
+        mountCharts(router, member);
+        new TermsApi(member.self(), member.store(), member.clock()).mount(router);
+        new CdsHooksApi(member, warnings, cdsClients).mount(router, readiness);
+    }
+
+    @Override
+    public void mountForSite(Router router, SharedApiDependencies site) {
+        mountCharts(router, site);
+    }
+
+    private void mountCharts(Router router, SharedApiDependencies member) {
         new WarningsApi(member.self(), member.store(), member.auditor(), warnings).mount(router);
         new ChartApi(member).mount(router);
         new HistoryApi(member).mount(router);
-        new TermsApi(member.self(), member.store(), member.clock()).mount(router);
-        new CdsHooksApi(member, warnings, cdsClients).mount(router, readiness);
     }
 
     /** Loads RxNorm, if the settings name its directory. */

@@ -42,6 +42,7 @@ import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.submit.CompanionChanges;
 import health.countersign.member.submit.ProposalSigner;
 import health.countersign.member.submit.Resubmitter;
+import health.countersign.member.submit.SiteAttributor;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
@@ -123,7 +124,8 @@ public final class InMemoryConsortium implements AutoCloseable {
 
         /** Signs a submission whose references need not resolve, together with the companions of its labels. */
         public List<ProposalSubmitted> signWith(CompanionChanges companions, Submission submission) {
-            return write(session -> companions.sign(session, signer, List.of(submission), false)).all().stream()
+            List<Submission> group = List.of(submission);
+            return write(session -> companions.sign(session, signer, SiteAttributor.NONE, group, false)).all().stream()
                     .map(MemberNode::decode)
                     .toList();
         }

@@ -73,8 +73,8 @@ record AsyncWriteStatusApi(
                 ResourceAccessPolicy.of(new ResourceRepository(session), caller, SmartScopeOperation.READ);
         if (new ProposalTable(session)
                 .find(change)
-                .filter(proposal -> access.conceals(proposal.header()))
-                .isPresent()) {
+                .map(proposal -> access.conceals(proposal.header()))
+                .orElse(caller.site().isPresent())) {
             throw Problems.notFound();
         }
     }

@@ -78,6 +78,7 @@ record BinaryLookup(SqlSession session, Caller caller) {
                 .findUpload(file)
                 .filter(upload -> upload.sender().equals(caller.subject())
                         || (rows.isEmpty()
+                                && caller.site().isEmpty()
                                 && caller.access(SmartScopeOperation.READ, TYPE) == FhirPermissionExtent.ALL))
                 .map(upload -> new Binary(upload.attachment(), upload.contentType(), List.of()));
     }

@@ -2,6 +2,7 @@ package health.countersign.fhirapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.ResourceSubsetter;
+import health.countersign.fhirapi.BundleWriteLoop.WriteResult;
 import health.countersign.fhirapi.bulk.ExportService;
 import health.countersign.fhirapi.bulk.RemovalLogMaintenance;
 import health.countersign.fhirapi.response.FhirResponseBuilder;
@@ -39,6 +40,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class FhirApi implements Capability {
     private final BaseDefinitionValidator validation = new BaseDefinitionValidator();
+    private final LargeBundleQueue<WriteResult> largeBundles = new LargeBundleQueue<>();
     private final SharedApiDependencies member;
     private final FhirSettings settings;
     private final FhirCallerAndParameterParser requests;
@@ -111,21 +113,28 @@ public final class FhirApi implements Capability {
 
     @Override
     public void mount(Router router) {
-        new SubscriptionApi(requests, gateway).mount(router);
-        mountStoredResources(router);
-    }
-
-    private void mountStoredResources(Router router) {
         StoreExecutor store = member.store();
         AccessAuditor auditor = member.auditor();
-        FhirReadAndSearchApi read =
-                new FhirReadAndSearchApi(member.self(), store, requests, auditor, operations, commits);
-        BinaryUploadService uploads = new BinaryUploadService(member.self(), store, member.files());
-        new AsyncWriteStatusApi(store, requests, writer, auditor).mount(router);
+        new SubscriptionApi(requests, gateway).mount(router);
         new AuditEventApi(store, requests, auditor).mount(router);
         new BulkExportApi(member.self(), store, requests, new ExportService(store, auditor, member.clock()))
                 .mount(router);
         new GroupApi(store, requests, auditor).mount(router);
+        mountEntries(router, member, writer);
+    }
+
+    @Override
+    public void mountForSite(Router router, SharedApiDependencies site) {
+        mountEntries(router, site, FhirContext.of(site, settings).writer());
+    }
+
+    private void mountEntries(Router router, SharedApiDependencies served, FhirWriter changes) {
+        StoreExecutor store = served.store();
+        AccessAuditor auditor = served.auditor();
+        FhirReadAndSearchApi read =
+                new FhirReadAndSearchApi(member.self(), store, requests, auditor, operations, commits);
+        BinaryUploadService uploads = new BinaryUploadService(member.self(), store, member.files());
+        new AsyncWriteStatusApi(store, requests, changes, auditor).mount(router);
         new FhirOperationsApi(store, requests, read, validation).mount(router);
         // Rejects unsupported interactions. This route must come after the routes of supported $operations, and before
         // the generic routes for types and ids. Otherwise the generic routes would mistake the name of an unsupported
@@ -136,13 +145,13 @@ public final class FhirApi implements Capability {
         new FhirWriteApi(
                         store,
                         requests,
-                        writer,
+                        changes,
                         read,
                         auditor,
                         validation,
                         member.clock(),
                         new AttachmentExtractor(store, member.files(), uploads),
-                        new LargeBundleQueue<>(),
+                        largeBundles,
                         warnings)
                 .mount(router);
     }

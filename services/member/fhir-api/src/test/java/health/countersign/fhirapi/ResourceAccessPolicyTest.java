@@ -7,6 +7,7 @@ import static health.countersign.member.restriction.RestrictionFixtures.naming;
 import static health.countersign.member.restriction.RestrictionFixtures.optOut;
 import static health.countersign.platform.auth.CallerRole.GUARDIAN;
 import static health.countersign.platform.auth.CallerRole.STAFF;
+import static java.util.Optional.empty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -302,7 +303,7 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
         assertThat(total(patient, "Observation")).isEqualTo(2);
         Instant now = Instant.now();
         Caller clinician = new Caller(
-                patient.organization(), patient.scopes(), "dr", patient.patient(), Optional.empty(), STAFF, now);
+                patient.organization(), patient.scopes(), "dr", patient.patient(), empty(), STAFF, empty(), now);
         assertThat(total(clinician, "Observation"))
                 .isEqualTo(total(caller, "Observation"))
                 .isLessThan(2);
@@ -372,23 +373,18 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
         Sender sender = new Sender(
                 caller,
                 BundleTestDriver.BASE,
-                Optional.empty(),
+                empty(),
                 0,
-                Optional.empty(),
+                empty(),
                 "",
                 Sender.Handling.STRICT,
                 false,
                 ErasedDataCheckMode.EXISTING,
-                Optional.empty(),
+                empty(),
                 RequestSpan.NONE,
                 Cancellation.NEVER);
         BundleRequest request = BundleRequest.single(
-                sender,
-                "PUT",
-                entry.name(),
-                Optional.empty(),
-                Optional.empty(),
-                entry.body().array());
+                sender, "PUT", entry.name(), empty(), empty(), entry.body().array());
         MemberNode node = member(caller);
         return node.read(session -> new BundlePlanner(session, request, type -> true, node.self()).plan())
                 .decisions()
@@ -407,9 +403,10 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
                 new OrganizationId(organization),
                 Set.of("patient/*.read", "patient/Consent.cu"),
                 subject,
-                Optional.empty(),
+                empty(),
                 Optional.of(Set.of(patientId(organization), "sibling")),
                 GUARDIAN,
+                empty(),
                 Instant.now());
     }
 

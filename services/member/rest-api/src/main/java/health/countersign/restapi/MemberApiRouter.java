@@ -67,7 +67,7 @@ public record MemberApiRouter(
 
     @Override
     public void mountOpen(Router router) {
-        proofApi().mountOpen(router);
+        proofApi(context).mountOpen(router);
         amendmentApi().mountOpen(router);
         ChangeStatusLookupApi.mountOpen(router);
     }
@@ -76,39 +76,54 @@ public record MemberApiRouter(
     public void mount(Router router) {
         LocalMember self = context.self();
         StoreExecutor store = context.store();
-        SubmissionComponents pipeline = context.pipeline();
-        ChangeUpdateNotifier waiters = context.waiters();
         InstantSource clock = context.clock();
         ProposalStatusRenderer reports = context.reports();
         AccessAuditor auditor = context.auditor();
-        new SubmitApi(self, store, pipeline, new IdempotencyKeyHandler(store, clock), auditor, context.files())
-                .mount(router);
-        new WithdrawalApi(self, store, pipeline.submitter(), waiters, clock, auditor).mount(router);
-        CardJsonRenderer cards = new CardJsonRenderer(self, reports, entryFields);
-        CardResponseWriter responses = new CardResponseWriter(context.files());
-        new ReadApi(self, store, waiters, clock, reports, cards, responses, auditor).mount(router);
-        new ProgressApi(self, store, waiters, clock, reports).mount(router);
+        mountCards(router, context);
         new ChangeStatusLookupApi(self, store, new SubmittedChangeFinder(self, reports), auditor).mount(router);
-        new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
         new MessageReadApi(self, store, clock, auditor).mount(router);
         new MessageErasureApi(self, store, clock).mount(router);
         new MessageSearchKeyApi(self, store, auditor).mount(router);
-        new ImportGapApi(self, store, auditor).mount(router);
-        proofApi().mount(router);
         amendmentApi().mount(router);
         new AmendmentActivationApi(self, store, amendments).mount(router);
         new LedgerCopyApi(self, store).mount(router);
-        new ErasureApi(self, store, pipeline.submitter(), clock, reports, auditor).mount(router);
+        new ErasureApi(self, store, context.pipeline().submitter(), clock, reports, auditor).mount(router);
         mountEmergencies(router);
         new OwnCopyErasureApi(self, store, clock, auditor).mount(router);
-        new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor, remote.lookups()).mount(router);
-        new PatientLookupApi(remote.lookups(), auditor, clock).mount(router);
         new AdmissionApi(context).mount(router);
         new UnrelatedPartiesApi(self, store, auditor).mount(router);
         new FailedChangesApi(self, store, reports, auditor).mount(router);
         new MissingDataApi(self, store, auditor).mount(router);
         new GatewayMessagesApi(self, gateway).mount(router);
         new PeerAttachmentDownloadApi(self, store, context.files()).mount(router);
+    }
+
+    @Override
+    public void mountForSite(Router router, SharedApiDependencies site) {
+        mountCards(router, site);
+    }
+
+    private void mountCards(Router router, SharedApiDependencies member) {
+        LocalMember self = member.self();
+        StoreExecutor store = member.store();
+        SubmissionComponents pipeline = member.pipeline();
+        ChangeUpdateNotifier waiters = member.waiters();
+        InstantSource clock = member.clock();
+        ProposalStatusRenderer reports = member.reports();
+        AccessAuditor auditor = member.auditor();
+        new SubmitApi(self, store, pipeline, new IdempotencyKeyHandler(store, clock), auditor, member.files())
+                .mount(router);
+        new WithdrawalApi(self, store, pipeline.submitter(), waiters, clock, auditor).mount(router);
+        CardJsonRenderer cards = new CardJsonRenderer(self, reports, entryFields);
+        CardResponseWriter responses = new CardResponseWriter(member.files());
+        new ReadApi(self, store, waiters, clock, reports, cards, responses, auditor).mount(router);
+        new ProgressApi(self, store, waiters, clock, reports).mount(router);
+        new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
+        new ImportGapApi(self, store, auditor).mount(router);
+        proofApi(member).mount(router);
+        new CardEmergenciesApi(self, store, auditor).mount(router);
+        new PossibleDuplicatesApi(self, store, pipeline.submitter(), auditor, remote.lookups()).mount(router);
+        new PatientLookupApi(remote.lookups(), auditor, clock).mount(router);
     }
 
     private void mountEmergencies(Router router) {
@@ -120,12 +135,11 @@ public record MemberApiRouter(
                 .mount(router);
         new EmergencyPatientSearchApi(self, store, remote.patientQueries(), auditor, context.clock(), callers)
                 .mount(router);
-        new CardEmergenciesApi(self, store, auditor).mount(router);
         new EmergencyReviewApi(self, store, auditor).mount(router);
     }
 
-    private ProofApi proofApi() {
-        return new ProofApi(context.self(), context.store(), new LedgerPageFetcher(ledger), context.auditor());
+    private ProofApi proofApi(SharedApiDependencies member) {
+        return new ProofApi(member.self(), member.store(), new LedgerPageFetcher(ledger), member.auditor());
     }
 
     private AmendmentApi amendmentApi() {

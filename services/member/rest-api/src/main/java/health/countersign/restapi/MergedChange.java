@@ -11,6 +11,7 @@ import health.countersign.member.merge.EntryVersions;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -73,14 +74,18 @@ record MergedChange(
                     .map(versions::upTo)
                     .orElse(versions)
                     .edit(caller, sent);
-        } else if (versions.hasVersionBy(caller.organization())) {
+        } else if (versions.hasVersionBy(caller.participant())) {
             Stamp stamp = Stamp.statement(versions.sourceOf(caller, sent), SourceOrder.of(sent));
             result = versions.merge(new Statement(
-                    caller.organization().value(), stamp, sent, Statement.Kind.SINGLE, caller.requestTime()));
+                    caller.participant().value(),
+                    stamp,
+                    SiteTag.removeFrom(sent),
+                    Statement.Kind.SINGLE,
+                    caller.requestTime()));
             result.notice()
                     .filter(_ -> caller.hasScope(ApiScopes.READ))
                     .ifPresent(notice -> notices.put(index, notice));
-            if (!result.isAsSent() || !versions.latest().author().equals(caller.organization())) {
+            if (!result.isAsSent() || !versions.latest().writtenBy().equals(caller.participant())) {
                 bases.put(entry.name(), Optional.of(versions.latest().change()));
             }
         } else {

@@ -54,6 +54,7 @@ final class PatientLookupApi {
                     return request;
                 })
                 .compose(request -> lookups.store()
+                        .forSite(caller.site())
                         .read(session -> lookups.requireQuery(session, card, request.reason()))
                         .compose(query -> auditor.record(caller, card, AuditAction.PATIENT_LOOKUP, query.purpose())
                                 .compose(_ -> lookups.ask(query, request.members()))))

@@ -16,6 +16,7 @@ import health.countersign.member.repeat.AttachmentTexts;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.ErasedDataCheckMode;
+import health.countersign.member.submit.SiteWriteGuard;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.SubmissionRequestParser;
 import health.countersign.platform.auth.Caller;
@@ -26,6 +27,7 @@ import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.platform.http.RequestSpan;
 import health.countersign.store.audit.AuditAction;
+import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
@@ -95,7 +97,7 @@ record SubmitApi(
         return pipeline.submitter()
                 .gate()
                 .admit()
-                .compose(v -> store.compute(() -> requireProfileScope(reader.apply(body), caller)))
+                .compose(v -> store.compute(() -> requireAllowedEntries(reader.apply(body), caller)))
                 .compose(request -> pipeline.citations()
                         .forRequest(purpose, Cancellation.of(context), Cancellation.NEVER, caller.requestTime())
                         .complete(request.submission())
@@ -121,11 +123,12 @@ record SubmitApi(
                                         caller, request.submission().card(), "refused change", purpose))));
     }
 
-    private static ChangeRequest requireProfileScope(ChangeRequest request, Caller caller) {
+    private static ChangeRequest requireAllowedEntries(ChangeRequest request, Caller caller) {
         Submission submission = request.submission();
-        submission
-                .entries()
-                .forEach(entry -> ProfileWriteGuard.require(caller, submission.card(), entry.type(), entry.id()));
+        for (Content.Entry entry : submission.entries()) {
+            ProfileWriteGuard.require(caller, submission.card(), entry.type(), entry.id());
+            SiteWriteGuard.requireType(caller, entry.type());
+        }
         return request;
     }
 

@@ -32,6 +32,7 @@ TreatmentQuery:
       properties:
         patient: {type: object, description: A FHIR Patient with a full name and birth date.}
         reason: {type: string, minLength: 1, maxLength: 190}
+    site: {type: string, description: "The requester's site that has registered the patient, such as `hospital-a/south`."}
     memberIds:
       description: The patient's member ids, each as `payer|id`.
       type: array

@@ -210,6 +210,7 @@ responses:
       - `payer-unknown`: the claim cannot reach the payer that it names.
       - `provider-unknown`: the claim's provider is uncertain, or is not a party of the card.
       - `profile-invalid`: the organization's profile is malformed, or gives one identifier to two members.
+      - `site-invalid`: the entry of a site is malformed, or a Consent names a site that does not exist.
       - `payers-mixed`: the entries concern different insurers or providers. Send one change for each.
       - `evidence-missing`: a prior authorization request must be sent to `/fhir/Claim/$submit`.
       - `restricted-change-refused`: your organization's own review rules refuse a change that few or no others can read.

@@ -324,11 +324,14 @@ Entry:
     author:
       description: The organization that wrote this version.
       $ref: "#/components/schemas/OrganizationId"
+    site:
+      description: The site for which `author` signed the version, if any.
+      $ref: "#/components/schemas/ParticipantId"
     firstAuthor:
       description: |
-        The organization that wrote the earliest version that the caller may read. Present only if it is not `author`.
-        A restricted version counts only while the entry is restricted.
-      $ref: "#/components/schemas/OrganizationId"
+        The organization or site that wrote the earliest version that the caller may read. Present only if another one
+        wrote this version. A restricted version counts only while the entry is restricted.
+      $ref: "#/components/schemas/ParticipantId"
     receipt: {$ref: "#/components/schemas/Receipt"}
     restricted: {$ref: "#/components/schemas/Restricted"}
     replacedBy:
@@ -374,6 +377,7 @@ Entry:
       properties:
         stricter: {type: boolean, description: Whether the restrictions withhold more than the Consent asks for.}
         guardians: {type: array, items: {type: string}, description: The guardians who cannot read the record now.}
+        sites: {type: array, items: {type: string}, description: "The sites that are excluded now, if any."}
         restrictions:
           type: array
           items:
@@ -490,4 +494,11 @@ PossibleDuplicates:
             items: {type: object, additionalProperties: true}
           linkedBy: {type: array, items: {type: string}, description: The organizations that created the link.}
           provider: {type: string, description: "For `record-elsewhere`, the member that created the second card."}
+          site: {type: string, description: "For `record-elsewhere`, the name of that member's site, if it is known."}
           needsConsent: {type: boolean, description: "For `record-elsewhere`, whether `same` needs `consent: true`."}
+
+ParticipantId:
+  description: The id of a member, or that of a site, which starts with its host's id and a slash.
+  type: string
+  pattern: '^[a-z][a-z0-9-]{1,62}(/[a-z][a-z0-9-]{1,49})?$'
+  example: hospital-a/south

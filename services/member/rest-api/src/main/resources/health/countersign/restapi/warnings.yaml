@@ -74,11 +74,11 @@ ClinicalWarning:
           title: {type: string}
           details: {type: string}
           author:
-            description: The organization that wrote the current version.
-            $ref: "#/components/schemas/OrganizationId"
+            description: The organization or site that wrote the current version.
+            $ref: "#/components/schemas/ParticipantId"
           firstAuthor:
-            description: The organization that first recorded the entry.
-            $ref: "#/components/schemas/OrganizationId"
+            description: The organization or site that first recorded the entry.
+            $ref: "#/components/schemas/ParticipantId"
           source: {type: string, description: The name of the first author., example: North Clinic via Hospital A}
           changedBy: {type: string, description: "The name of `author` if it is not the first author, or an empty string."}
           date: {type: string, description: "A FHIR date, or an empty string."}

@@ -102,10 +102,14 @@ final class MemberServiceRuntime {
                 new ClinicalCapability(fhir, signIn.cdsClients(), new ReadModelReadyGate(protocol.readiness()));
         ClaimsCapability claims = new ClaimsCapability(fhir);
         PatientLookupService lookups = new PatientLookupService(
-                member.self(), member.store(), new AdmissionClient(vertx, peers), member.clock());
+                member.self(),
+                member.store(),
+                member.pipeline().submitter(),
+                new AdmissionClient(vertx, peers),
+                member.clock());
         return List.of(
                 restApi(dependencies, gateway, peers, lookups, claims.entryFields()),
-                new AdmissionTask(lookups, member.pipeline().submitter()),
+                new AdmissionTask(lookups),
                 claims,
                 clinical,
                 new RecordPage(member.self().id(), signIn.smart()),
@@ -161,6 +165,7 @@ final class MemberServiceRuntime {
 
     /** Mounts the other routes on a router that has already authenticated its callers. */
     void mount(Router router) {
+        router.route().handler(new SiteRequestHandler(vertx, member, capabilities));
         capabilities.forEach(capability -> capability.mount(router));
     }
 

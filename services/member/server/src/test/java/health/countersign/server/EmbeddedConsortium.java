@@ -8,7 +8,6 @@ import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.consortium.keys.PlannedFoundingMember;
-import health.countersign.domain.MemberProfile;
 import health.countersign.domain.OrganizationId;
 import health.countersign.embedded.broker.BrokerDiskSnapshot;
 import health.countersign.embedded.broker.BrokerSettings;
@@ -36,6 +35,7 @@ import health.countersign.platform.auth.Guardianship;
 import health.countersign.platform.auth.LocalTokenIssuer;
 import health.countersign.platform.auth.PeerServiceCallSettings.Local;
 import health.countersign.platform.auth.SingleIssuerSettingsFactory;
+import health.countersign.platform.auth.SiteScopes;
 import health.countersign.platform.http.ContractCheckingClientFactory;
 import health.countersign.platform.http.HttpSettings;
 import health.countersign.platform.log.EventLog;
@@ -83,7 +83,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
@@ -93,19 +92,6 @@ import org.apache.kafka.common.TopicPartition;
  * validator, and five members that serve HTTP.
  */
 final class EmbeddedConsortium {
-    /** The sample insurer, which also has the payer names of the tests' claims. */
-    private static final Map<OrganizationId, MemberProfile> PROFILES = Map.of(
-            new OrganizationId("insurer"),
-            new MemberProfile(
-                    List.of(),
-                    FoundingTerms.SAMPLE_INSURER.payerIds(),
-                    Stream.concat(
-                                    FoundingTerms.SAMPLE_INSURER.aliases().stream(),
-                                    Stream.of(
-                                            "Plan", "Gold plan", "First insurer", "MARYLAND CAPITAL INSURANCE COMPANY"))
-                            .toList(),
-                    List.of()));
-
     private static final String ISSUER = "https://localhost/issuer";
     private static final String AUDIENCE = "countersign";
     private static final long TIMEOUT_SECONDS = 180;
@@ -144,22 +130,25 @@ final class EmbeddedConsortium {
     }
 
     EmbeddedConsortium(Path directory, Function<OrganizationId, ReadModelDatabaseSettings> stores) throws Exception {
-        this(directory, stores, true);
+        this(directory, stores, true, SampleTerms.DEFAULT);
     }
 
     /** Creates a consortium as release 0.5.0 founded it. It accepts no writes before an amendment. */
     static EmbeddedConsortium withoutFeatures(Path directory) throws Exception {
-        return new EmbeddedConsortium(directory, inFiles(directory), false);
+        return new EmbeddedConsortium(directory, inFiles(directory), false, SampleTerms.DEFAULT);
     }
 
-    private EmbeddedConsortium(
-            Path directory, Function<OrganizationId, ReadModelDatabaseSettings> stores, boolean hasFeatures)
+    EmbeddedConsortium(
+            Path directory,
+            Function<OrganizationId, ReadModelDatabaseSettings> stores,
+            boolean hasFeatures,
+            FoundingTerms terms)
             throws Exception {
         this.directory = directory;
         this.stores = stores;
         Ed25519 ed25519 = Ed25519.preferred();
         this.founding = new LocalConsortiumCreator(directory.resolve("consortium"), ed25519);
-        FoundingTerms terms = FoundingTerms.localExample().withLanes(4).withProfiles(PROFILES);
+
         this.foundingResult = hasFeatures ? founding.found(terms) : FeaturelessFounding.found(founding, terms);
         this.issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("issuer.key"), ISSUER, WallClock.system());
         issuer.publish(directory.resolve("jwks.json"));
@@ -187,7 +176,7 @@ final class EmbeddedConsortium {
         founders().forEach(id -> fixedPorts.put(id, freePort()));
     }
 
-    private static List<OrganizationId> founders() {
+    static List<OrganizationId> founders() {
         return FoundingTerms.localExample().founders().stream()
                 .map(PlannedFoundingMember::id)
                 .toList();
@@ -455,6 +444,11 @@ final class EmbeddedConsortium {
     }
 
     /** Returns a token that lets a patient read their own record. */
+    String siteToken(String host, String site, String... scopes) {
+        return issuer.withUserClaims(Map.of(SiteScopes.CLAIM, site))
+                .issue(AUDIENCE, new OrganizationId(host), "nurse", Set.of(scopes));
+    }
+
     String patientToken(String organization, String patient) {
         return issuer.issueToPatient(AUDIENCE, new OrganizationId(organization), patient);
     }

@@ -2,22 +2,14 @@ package health.countersign.app.command.profile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.app.command.option.ArgumentCheck;
-import health.countersign.app.command.option.CallerOptions;
 import health.countersign.app.command.option.ServiceCommand;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.console.Console;
-import health.countersign.client.Response;
-import health.countersign.domain.CardId;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.OrganizationId;
 import health.countersign.member.profile.ProfileResource;
-import health.countersign.rules.resource.FhirJsonCodec;
-import health.countersign.store.entry.FhirIdAndSearchIndex;
-import io.vertx.core.buffer.Buffer;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -44,15 +36,14 @@ public final class AcceptProfileCommand extends ServiceCommand {
     @Override
     protected int run(Console console) {
         OrganizationId other = ArgumentCheck.id(member, "a member", OrganizationId::new);
-        // With --url and --token, only the service knows the organization.
-        OrganizationId self = new OrganizationId(
-                caller.call(api -> api.get("/v1/consortium/status")).json().getString("organization"));
+        OwnDirectoryClient directory = new OwnDirectoryClient(caller);
+        OrganizationId self = directory.self();
         if (other.equals(self)) {
             throw CommandFailure.usage("name another member than " + self + ", whose own identifiers always apply");
         }
         MemberProfile offered = readOffered(other);
         JsonNode own = read(self).orElseGet(() -> emptyProfile(self));
-        write(new ProfileResource(own).accepting(other, offered));
+        directory.write(new ProfileResource(own).accepting(other, offered));
         console.line("accepted for " + other + ":");
         console.line("  payer ids  " + list(offered.payerIds()));
         console.line("  NPIs       " + list(offered.npis()));
@@ -76,10 +67,7 @@ public final class AcceptProfileCommand extends ServiceCommand {
 
     /** Reads by the global id, because another member could have given the reserved id to an entry of its own. */
     private Optional<JsonNode> read(OrganizationId owner) {
-        String id = FhirIdAndSearchIndex.globalId(
-                CardId.directoryOf(owner), ProfileResource.TYPE, ProfileResource.idOf(owner));
-        Response response = caller.send(api -> api.get("/fhir/Organization/" + id));
-        return response.status() == 404 ? Optional.empty() : Optional.of(requireSuccess(response));
+        return new OwnDirectoryClient(caller).read(owner, ProfileResource.idOf(owner));
     }
 
     private static JsonNode emptyProfile(OrganizationId owner) {
@@ -88,31 +76,6 @@ public final class AcceptProfileCommand extends ServiceCommand {
                 .put("resourceType", ProfileResource.TYPE)
                 .put("id", ProfileResource.idOf(owner))
                 .put("name", "Profile of " + owner);
-    }
-
-    private void write(ObjectNode profile) {
-        ObjectNode bundle = JsonNodeFactory.instance
-                .objectNode()
-                .put("resourceType", "Bundle")
-                .put("type", "transaction");
-        ObjectNode entry = bundle.putArray("entry").addObject().set("resource", profile);
-        ObjectNode request = entry.putObject("request")
-                .put("method", "PUT")
-                .put("url", "Organization/" + profile.path("id").asText());
-        Optional.ofNullable(profile.at("/meta/versionId").textValue())
-                .ifPresent(version -> request.put("ifMatch", "W/\"" + version + "\""));
-        Buffer body = Buffer.buffer(FhirJsonCodec.bytes(bundle));
-        requireSuccess(caller.send(api -> api.post("/fhir", body, Map.of("content-type", "application/fhir+json"))));
-    }
-
-    /** Returns the body of a successful FHIR response, and otherwise fails with the diagnostics of its outcome. */
-    private static JsonNode requireSuccess(Response response) {
-        JsonNode body = FhirJsonCodec.read(response.body().getBytes());
-        if (!response.isSuccess() && body.has("issue")) {
-            throw CommandFailure.no(String.join(" ", body.findValuesAsText("diagnostics")));
-        }
-        CallerOptions.requireSuccess(response);
-        return body;
     }
 
     private static String list(List<String> values) {

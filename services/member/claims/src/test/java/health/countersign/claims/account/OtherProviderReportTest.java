@@ -74,6 +74,7 @@ class OtherProviderReportTest extends BillingTestBase {
                 Optional.empty(),
                 Optional.of(Set.of(patient)),
                 CallerRole.GUARDIAN,
+                Optional.empty(),
                 Instant.now());
     }
 

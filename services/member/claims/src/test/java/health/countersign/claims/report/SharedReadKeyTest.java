@@ -38,7 +38,15 @@ class SharedReadKeyTest {
     }
 
     private static Caller guardian(String subject) {
-        return new Caller(OFFICE, OWN, subject, Optional.empty(), Optional.of(Set.of("p1")), CallerRole.GUARDIAN, NOW);
+        return new Caller(
+                OFFICE,
+                OWN,
+                subject,
+                Optional.empty(),
+                Optional.of(Set.of("p1")),
+                CallerRole.GUARDIAN,
+                Optional.empty(),
+                NOW);
     }
 
     private static SharedReadKey key(Caller caller) {

@@ -18,7 +18,7 @@ import health.countersign.chart.warning.WarningKind;
 import health.countersign.clinical.record.RecordSubject;
 import health.countersign.clinical.warning.RecordChecker;
 import health.countersign.clinical.warning.rules.WarningEvaluator;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.fhirapi.search.SearchWarning;
@@ -258,7 +258,7 @@ final class PatientViewCardBuilder {
     }
 
     private String nameOf(String member) {
-        return record.nameOf(new OrganizationId(member));
+        return record.nameOf(Participant.parse(member));
     }
 
     private Optional<CdsCard> incomplete(List<SearchWarning> gaps) {

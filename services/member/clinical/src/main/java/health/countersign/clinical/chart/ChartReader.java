@@ -10,6 +10,7 @@ import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.fhirapi.search.OrganizationDataVisibility;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.profile.SiteDirectory;
 import health.countersign.member.report.CardExcerpt;
 import health.countersign.member.report.CardJsonRenderer;
 import health.countersign.member.report.EntryFieldSource;
@@ -34,8 +35,11 @@ record ChartReader(LocalMember self, ProposalStatusRenderer reports) {
                             card.json().withArrayProperty("flags").addObject().put("code", "view-behind"));
         }
         OrganizationDataVisibility visibility = OrganizationDataVisibility.of(self, isBehind);
-        ChartRenderer renderer =
-                new ChartRenderer(access.now(), query.zone(), visibility.names(), new ReadableVersionLoader(access));
+        ChartRenderer renderer = new ChartRenderer(
+                access.now(),
+                query.zone(),
+                new SiteDirectory(access.session()).orMember(visibility.names()),
+                new ReadableVersionLoader(access));
         return new ChartPager(cards, renderer, query, () -> {
             MedicalRecordReader record = MedicalRecordReader.of(access, visibility, query.card());
             RestrictedEntryDetector restricted = new RestrictedEntryDetector(record.resources());

@@ -8,6 +8,7 @@ import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.entry.VersionHeightFinder;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.HashMap;
@@ -44,7 +45,8 @@ public final class ReadableVersionLoader implements VersionLoader {
                                 .map(resource -> new Version(
                                         each.change().hex(),
                                         each.height(),
-                                        each.author().value(),
+                                        SiteTag.authorOf(each.author(), resource)
+                                                .value(),
                                         resource,
                                         Optional.of(each.proposed()))))
                         .toList();

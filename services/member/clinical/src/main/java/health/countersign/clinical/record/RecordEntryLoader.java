@@ -7,7 +7,7 @@ import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.domain.BoundedMap;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhirapi.response.FhirResourceRenderer;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.member.access.EntryAuthorFinder;
@@ -145,12 +145,12 @@ public final class RecordEntryLoader {
                 reference -> resolve(entry.card(), reference.path("reference").asText()));
         unattributed.computeIfAbsent(entry.card(), any -> new HashSet<>()).add(entry.id());
         ChangeId change = content.change();
-        OrganizationId author = content.author();
+        Participant author = content.writtenBy();
         return new RecordEntry<>(entry, entry.card().toString(), change.hex(), author.value(), content.tree(), onCard)
                 .withAuthors(() -> authorsOf(entry, change, author));
     }
 
-    private List<String> authorsOf(CurrentResourceVersion entry, ChangeId change, OrganizationId author) {
+    private List<String> authorsOf(CurrentResourceVersion entry, ChangeId change, Participant author) {
         Map.Entry<CardId, String> key = Map.entry(entry.card(), entry.id());
         if (!authorFinders.containsKey(key)) {
             List<String> ids = List.copyOf(unattributed.remove(entry.card()));
@@ -158,7 +158,7 @@ public final class RecordEntryLoader {
             ids.forEach(id -> authorFinders.put(Map.entry(entry.card(), id), finder));
         }
         return authorFinders.get(key).authorsOf(entry.type(), entry.id(), change, author).stream()
-                .map(OrganizationId::value)
+                .map(Participant::value)
                 .toList();
     }
 

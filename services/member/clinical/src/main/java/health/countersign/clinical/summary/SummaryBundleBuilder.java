@@ -13,6 +13,7 @@ import health.countersign.clinical.record.RecordSubject;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.RestrictedAudience;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.fhirapi.search.FhirReader;
@@ -117,7 +118,8 @@ final class SummaryBundleBuilder {
         remarks.add(facts.name() + (facts.birthDate().isEmpty() ? "" : ", born " + facts.birthDate()));
         patients.forEach(each -> remarks.add(new PatientFacts(record.resources().tree(each), context).death()));
         warnings.forEach(warning -> remarks.add(warning.text()));
-        remarks.add("The server of " + record.nameOf(record.access().caller().organization())
+        remarks.add("The server of "
+                + record.nameOf(Participant.of(record.access().caller().organization()))
                 + " assembled this summary from the shared record. No clinician has reviewed the selection.");
         if (!includesRestricted) {
             remarks.add("Restricted entries, if there are any, were not requested.");

@@ -11,7 +11,7 @@ import health.countersign.chart.reconcile.Line;
 import health.countersign.chart.reconcile.Reconciler;
 import health.countersign.chart.reconcile.RecordEntry;
 import health.countersign.clinical.record.RecordEntryLoader;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.util.ArrayList;
@@ -149,7 +149,7 @@ final class SummarySectionSelector {
     }
 
     private String nameOf(String member) {
-        return record.nameOf(new OrganizationId(member));
+        return record.nameOf(Participant.parse(member));
     }
 
     private List<String> notes(SummarySection section) {

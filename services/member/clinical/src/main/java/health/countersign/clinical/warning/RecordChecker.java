@@ -18,7 +18,7 @@ import health.countersign.clinical.record.RestrictedEntryDetector;
 import health.countersign.clinical.warning.rules.Draft;
 import health.countersign.clinical.warning.rules.WarningEvaluator;
 import health.countersign.domain.CardId;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhirapi.search.MedicalRecordReader;
 import health.countersign.fhirapi.search.SearchWarning;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -163,7 +163,7 @@ public final class RecordChecker {
                         .flatMap(resolver));
         Set<String> types =
                 drafts.stream().flatMap(draft -> evidenceTypes(draft).stream()).collect(Collectors.toSet());
-        String author = record.access().caller().organization().value();
+        String author = record.access().caller().participant().value();
         List<Draft> withContext = drafts.stream()
                 .map(draft -> new Draft(draft, resolving, author))
                 .toList();
@@ -216,7 +216,7 @@ public final class RecordChecker {
                         ? loader.newestResults(WarningEvaluator.MAX_COMPARED_RESULTS)
                         : entriesOf(type),
                 types.isEmpty() || isComplete(types),
-                member -> record.nameOf(new OrganizationId(member)),
+                member -> record.nameOf(Participant.parse(member)),
                 substances);
     }
 

@@ -62,7 +62,8 @@ public record WriteWarningChecker(StoreExecutor store, AccessAuditor auditor, Wa
             return Future.succeededFuture(WriteWarnings.NONE);
         }
         BundleRequest.Sender sender = request.bundle().sender();
-        return store.read(session -> check(
+        return store.forSite(sender.caller().site())
+                .read(session -> check(
                         request,
                         ResourceAccessPolicy.of(
                                 new ResourceRepository(session), sender.caller(), SmartScopeOperation.SEARCH),

@@ -296,6 +296,7 @@ class ChartHistoryTest extends RestrictionTestBase {
                 Optional.empty(),
                 Optional.of(Set.of(patient)),
                 CallerRole.GUARDIAN,
+                Optional.empty(),
                 Instant.now());
     }
 

@@ -1,8 +1,10 @@
 package health.countersign.member.access;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.SiteId;
 import health.countersign.member.billing.OwnClaimFinder;
 import health.countersign.rules.resource.PermittingConsent;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CommittedEntryFinder;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -78,7 +80,7 @@ final class CardLockFilter {
     }
 
     boolean allows(AuthoredEntry entry) {
-        return entry.author().equals(finder.self())
+        return isOwn(entry)
                 || servesAll(entry.type(), entry.card())
                 || (OwnClaimFinder.covers(entry.type())
                         && financialRecord(entry.card())
@@ -90,6 +92,13 @@ final class CardLockFilter {
     boolean isUnrelated(CurrentResourceVersion entry) {
         return lock(entry.card()).isPresent()
                 && !financialRecord(entry.card()).relevant().contains(OwnClaimFinder.EntryId.of(entry));
+    }
+
+    private boolean isOwn(AuthoredEntry entry) {
+        Optional<SiteId> site = finder.session().site();
+        return entry.author().equals(finder.self())
+                && (site.isEmpty()
+                        || SiteTag.authorOf(entry.author(), entry.body()).site().equals(site));
     }
 
     private boolean hasOwnEntries(Lock lock, CardId card) {
@@ -122,11 +131,18 @@ final class CardLockFilter {
 
     private Optional<Lock> find(CardId card) {
         SqlSession session = finder.session();
+        CommittedEntryFinder entries = new CommittedEntryFinder(session);
         return finder.of(card)
                 .map(cause -> new Lock(
                         cause,
-                        cause != Cause.EMERGENCY_ENDED && !new ResourceRepository(session).isReadOnly(card),
-                        new CommittedEntryFinder(session).hasAuthor(card, finder.self())))
+                        cause != Cause.EMERGENCY_ENDED
+                                && !new ResourceRepository(session).isReadOnly(card)
+                                && session.site()
+                                        .flatMap(site -> finder.ofSite(site, card))
+                                        .isEmpty(),
+                        session.site()
+                                .map(site -> entries.hasAuthor(card, site))
+                                .orElseGet(() -> entries.hasAuthor(card, finder.self()))))
                 .filter(lock -> !(lock.isParty() && ownCards.contains(card)));
     }
 }

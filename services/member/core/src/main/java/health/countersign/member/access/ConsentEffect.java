@@ -55,7 +55,8 @@ public record ConsentEffect(
         boolean enforced = readers.isPresent()
                 || permitsGuardian
                 || excluded.isPresent()
-                || !refusal.guardians().isEmpty();
+                || !refusal.guardians().isEmpty()
+                || !refusal.sites().isEmpty();
         return new ConsentEffect(enforced, readers, excluded, refusal);
     }
 
@@ -79,7 +80,11 @@ public record ConsentEffect(
             stricter |= restriction.isPresent() && DerivedConsent.isStricter(version.consent);
         }
         restrictions.sort(Comparator.comparing(RestrictingConsent::from));
-        return new ConsentRefusal(restrictions, RefusalInterpreter.refusedGuardians(source.consent, now), stricter);
+        return new ConsentRefusal(
+                restrictions,
+                RefusalInterpreter.refusedGuardians(source.consent, now),
+                RefusalInterpreter.refusedSites(source.consent, now),
+                stricter);
     }
 
     private static boolean isPublished(RestrictingConsent terms, ChangeId change, List<StoredRestriction> published) {

@@ -3,7 +3,7 @@ package health.countersign.member.access;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.store.entry.RevisedEntryFinder;
 import health.countersign.store.entry.RevisedEntryFinder.SignedVersion;
 import health.countersign.store.ledger.RestrictedChangeTable;
@@ -44,12 +44,12 @@ public final class EntryAuthorFinder {
      * @param change the change that wrote the current or a pending version
      * @param author the author of that change, who is always in the result
      */
-    public List<OrganizationId> authorsOf(String type, String id, ChangeId change, OrganizationId author) {
+    public List<Participant> authorsOf(String type, String id, ChangeId change, Participant author) {
         List<SignedVersion> versions = versionsByEntry.getOrDefault(type + "/" + id, List.of());
         if (versions.stream().allMatch(version -> version.author().equals(author))) {
             return List.of(author);
         }
-        Stream<OrganizationId> earlier = versions.stream()
+        Stream<Participant> earlier = versions.stream()
                 .filter(version -> restricted.contains(change) || !restricted.contains(version.change()))
                 .filter(this::isAllowed)
                 .map(SignedVersion::author);
@@ -65,6 +65,7 @@ public final class EntryAuthorFinder {
         }
         Bytes body = bodies.get(version);
         return body != null
-                && access.allows(new AuthoredEntry(card, version.type(), version.id(), version.author(), body));
+                && access.allows(new AuthoredEntry(
+                        card, version.type(), version.id(), version.author().member(), body));
     }
 }

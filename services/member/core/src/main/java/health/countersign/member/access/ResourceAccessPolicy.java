@@ -61,6 +61,9 @@ public final class ResourceAccessPolicy {
             Caller caller,
             SmartScopeOperation permission,
             Function<Set<CardId>, List<CurrentResourceVersion>> billingEntries) {
+        if (!resources.session().site().equals(caller.site())) {
+            throw new IllegalStateException("the session must be limited to the caller's site");
+        }
         Instant now = caller.requestTime();
         this.resources = resources;
         this.caller = caller;
@@ -341,7 +344,8 @@ public final class ResourceAccessPolicy {
 
     /** Returns whether a change is restricted, and this organization is not allowed to read it. */
     public boolean isWithheld(Header header) {
-        return header.isWithheldFrom(caller.organization())
+        return (header.isWithheldFrom(caller.organization())
+                        || (caller.site().isPresent() && header.audience().isPresent()))
                 && new RestrictedChangeTable(session()).key(ChangeId.of(header)).isEmpty();
     }
 

@@ -4,9 +4,11 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.domain.SharingTerm;
+import health.countersign.domain.SiteId;
 import health.countersign.fhir.identity.IdentityDecision;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.member.card.CardRestrictions;
@@ -18,6 +20,7 @@ import health.countersign.member.party.PlannedHandover;
 import health.countersign.member.profile.OfficeFinder;
 import health.countersign.member.restriction.RestrictionChangeProposer;
 import health.countersign.member.submit.CardHandoverRequestParser;
+import health.countersign.member.submit.SiteAdmissionPlanner;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -26,6 +29,7 @@ import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.RemoteMatch;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.SiteCardTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,15 +50,40 @@ public record AdmissionPlanner(LocalMember self, SqlSession session, Instant now
     public Optional<Submission> plan(AdmissionRequest request, OrganizationId requester) {
         Epoch epoch = self.epoch();
         CardId card = request.card();
-        TreatmentMatcher matcher = new TreatmentMatcher(self, session, now);
-        matcher.requireReady(request.query(), requester);
-        Parties parties = new CardTable(session)
-                .parties(card)
-                .filter(current -> self.isAmong(current) && self.writes(Section.IDENTITY))
-                .orElseThrow(Problems::notFound);
+        new TreatmentMatcher(self, session, now).requireReady(request.query(), requester);
+        Parties parties = partiesOf(card);
         if (epoch.isParty(parties, requester)) {
             return Optional.empty();
         }
+        requireAdmissible(request, requester, parties);
+        return Optional.of(
+                CardHandoverRequestParser.submission(self, session, card, handover(request, requester, parties)));
+    }
+
+    /**
+     * Returns the change that admits one of this organization's sites to a card of which this organization is a party.
+     * Returns empty if the admission is pending or committed. It fails like {@link #plan}.
+     */
+    Optional<Submission> planForSite(AdmissionRequest request, SiteId site) {
+        CardId card = request.card();
+        SiteAdmissionPlanner admissions = new SiteAdmissionPlanner(session, card);
+        if (admissions.isPending(site) || new SiteCardTable(session).isAdmitted(site, card)) {
+            return Optional.empty();
+        }
+        requireAdmissible(request, self.id(), partiesOf(card));
+        return Optional.of(admissions.admit(site, request.query().card(), reason(request, self.id())));
+    }
+
+    private Parties partiesOf(CardId card) {
+        return new CardTable(session)
+                .parties(card)
+                .filter(current -> self.isAmong(current) && self.writes(Section.IDENTITY))
+                .orElseThrow(Problems::notFound);
+    }
+
+    private void requireAdmissible(AdmissionRequest request, OrganizationId requester, Parties parties) {
+        CardId card = request.card();
+        TreatmentMatcher matcher = new TreatmentMatcher(self, session, now);
         if (!matcher.hasIdentity(card) || RestrictionChangeProposer.hasPendingHandover(session, card)) {
             throw Problems.unavailable("The card is still arriving, or its parties are changing. Try again shortly.");
         }
@@ -65,8 +94,6 @@ public record AdmissionPlanner(LocalMember self, SqlSession session, Instant now
         findObjection(request, match, requester, parties).ifPresent(objection -> {
             throw new ProblemException(409, REFUSED, "Admission refused", objection);
         });
-        return Optional.of(
-                CardHandoverRequestParser.submission(self, session, card, handover(request, requester, parties)));
     }
 
     private Optional<String> findObjection(
@@ -95,6 +122,11 @@ public record AdmissionPlanner(LocalMember self, SqlSession session, Instant now
 
     /** A removal stands until the patient registers with the provider again. */
     private boolean wasRemoved(AdmissionRequest request, OrganizationId requester) {
+        if (requester.equals(self.id())) {
+            return new SiteCardTable(session)
+                    .find(request.query().site().orElseThrow(), request.card())
+                    .isPresent();
+        }
         long registered = new PartyHistory(self, session, request.query().card()).openingHeight();
         return new PartyHistory(self, session, request.card())
                 .lastStepOf(requester)
@@ -114,11 +146,19 @@ public record AdmissionPlanner(LocalMember self, SqlSession session, Instant now
                                 epoch.members(
                                         new CardTable(session).parties(own).orElseThrow()))
                         .stream()
+                        .filter(_ -> request.query().site().isEmpty())
                         .filter(office -> linked.stream().noneMatch(card -> policy.isRestrictedFor(card, office)))
                         .forEach(added::add);
         return new PlannedHandover(
                 new Handover(epoch.members(epoch.withReaders(parties, added)), true),
                 new HandoverCause(HandoverCause.Kind.ADMISSION, Optional.of(own)),
-                "%s treats the patient%s".formatted(requester, request.consent() ? ", and attests her consent" : ""));
+                reason(request, requester));
+    }
+
+    private static String reason(AdmissionRequest request, OrganizationId requester) {
+        return "%s treats the patient%s"
+                .formatted(
+                        new Participant(requester, request.query().site()),
+                        request.consent() ? ", and attests her consent" : "");
     }
 }

@@ -8,7 +8,6 @@ import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.Submission;
-import health.countersign.member.submit.Submitter;
 import health.countersign.platform.PeriodicTaskScheduler;
 import health.countersign.platform.SequentialFutures;
 import health.countersign.platform.http.ProblemException;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * A periodic task that gets the records of this organization's patients. It asks the parties of a patient's card for
  * her other cards, asks to be admitted to the certain matches, and links them once they have arrived.
  */
-public record AdmissionTask(PatientLookupService lookups, Submitter submitter) implements Capability {
+public record AdmissionTask(PatientLookupService lookups) implements Capability {
     private static final String REASON = "registered for treatment";
     private static final int BATCH_SIZE = 20;
     private static final Backoff RETRY_SECONDS = Backoff.doubling(2, 3_600);
@@ -100,10 +99,7 @@ public record AdmissionTask(PatientLookupService lookups, Submitter submitter) i
     }
 
     private Future<Void> pursue(TreatmentQuery query, Row row) {
-        return store().read(session -> new CardTable(session)
-                        .parties(row.other())
-                        .filter(self()::isAmong)
-                        .isPresent())
+        return store().read(session -> query.isShared(self().epoch(), session, self().id(), row.other()))
                 .compose(isParty -> isParty ? link(query, row) : lookups.requestAdmission(request(query, row)))
                 .recover(failure -> {
                     if (!(failure instanceof ProblemException refused)) {
@@ -151,8 +147,9 @@ public record AdmissionTask(PatientLookupService lookups, Submitter submitter) i
     }
 
     private Future<?> propose(Submission change) {
-        return submitter.enqueue(
-                change, (session, id) -> WriteAuditor.recordAutomatic(session, self().id(), now(), change, id));
+        return lookups.submitter()
+                .enqueue(
+                        change, (session, id) -> WriteAuditor.recordAutomatic(session, self().id(), now(), change, id));
     }
 
     private Future<Void> finish(DueLookup lookup, boolean asksAgain, boolean pursuesAgain) {

@@ -3,17 +3,22 @@ package health.countersign.member.admission;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.domain.SiteId;
+import health.countersign.member.audit.WriteAuditor;
 import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
+import health.countersign.member.submit.Submitter;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
+import health.countersign.store.audit.AuditAction;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.RemoteMatch;
 import health.countersign.store.entry.RemoteMatchTable;
 import health.countersign.store.entry.SamePatientDecision;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.PatientLookupQueue;
+import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
 import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -24,7 +29,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Asks other members for the cards of this organization's patients, and applies users' decisions on the matches. */
-public record PatientLookupService(LocalMember self, StoreExecutor store, AdmissionClient client, InstantSource clock) {
+public record PatientLookupService(
+        LocalMember self, StoreExecutor store, Submitter submitter, AdmissionClient client, InstantSource clock) {
     /**
      * The result of a lookup.
      *
@@ -43,14 +49,15 @@ public record PatientLookupService(LocalMember self, StoreExecutor store, Admiss
             throw Problems.notFound();
         }
         return TreatmentQuery.of(self, session, card, reason, clock.instant())
-                .filter(_ -> self.writes(Section.IDENTITY))
+                .filter(query -> self.writes(Section.IDENTITY)
+                        && (session.site().isEmpty() || session.site().equals(query.site())))
                 .orElseThrow(() -> new ProblemException(
                         409,
                         "lookup-not-possible",
                         "Patient cannot be looked up",
                         "A lookup needs a provider in a consortium with a sharing term, and a Patient with a full name"
                                 + " and birth date. The patient must not have opted out, and the card's provider must"
-                                + " not have turned off discovery."));
+                                + " not have turned off discovery. A site must name the card that it has created."));
     }
 
     /** Searches this organization's read model and those of the given members, except those that she excludes. */
@@ -73,6 +80,7 @@ public record PatientLookupService(LocalMember self, StoreExecutor store, Admiss
                 .filter(member -> replies.get(member).result().isEmpty())
                 .toList();
         return store.read(session -> new TreatmentMatcher(self, session, clock.instant()).find(query, self.id()))
+                .compose(local -> auditLocal(query, local.found()).map(local))
                 .map(local -> Stream.concat(
                                 Stream.of(local.disclosed()),
                                 replies.values().stream().flatMap(reply -> reply.result().stream()))
@@ -81,8 +89,16 @@ public record PatientLookupService(LocalMember self, StoreExecutor store, Admiss
                 .compose(found -> found.isEmpty()
                         ? Future.succeededFuture(0L)
                         : store.write(session ->
-                                new RemoteMatchRecorder(self, session, query.card(), clock.instant()).record(found)))
+                                new RemoteMatchRecorder(self, session, query, clock.instant()).record(found)))
                 .map(matches -> new Outcome(matches, unanswered));
+    }
+
+    /** A site's search of its host's other cards is a lookup like that of another member. */
+    private Future<Void> auditLocal(TreatmentQuery query, List<CardId> found) {
+        return query.site().isEmpty() || found.isEmpty()
+                ? Future.succeededFuture()
+                : store.update(session -> found.forEach(card -> WriteAuditor.recordAutomatic(
+                        session, self.id(), clock.instant(), card, AuditAction.PATIENT_LOOKUP, query.purpose())));
     }
 
     /** Schedules the admissions that a user's lookup has made possible. */
@@ -118,8 +134,36 @@ public record PatientLookupService(LocalMember self, StoreExecutor store, Admiss
                 .compose(_ -> pursue(row.card()));
     }
 
-    /** Asks the providers among the card's parties, starting with its creator. */
+    /** Asks for the admission of this organization, and then admits the site that asks, if any. */
     Future<Void> requestAdmission(AdmissionRequest request) {
+        return store.read(session -> request.query()
+                        .site()
+                        .filter(_ -> new CardTable(session)
+                                .parties(request.card())
+                                .filter(self::isAmong)
+                                .isPresent()))
+                .compose(site -> site.map(own -> admitSite(request, own)).orElseGet(() -> askParties(request)));
+    }
+
+    private Future<Void> admitSite(AdmissionRequest request, SiteId site) {
+        return store.write(session -> new AdmissionPlanner(self, session, clock.instant())
+                        .planForSite(request, site)
+                        .map(admission -> {
+                            OutboxRecord signed = submitter.signWithin(session, admission);
+                            WriteAuditor.recordAutomatic(
+                                    session,
+                                    self.id(),
+                                    clock.instant(),
+                                    request.card(),
+                                    UnfollowedAdmissionFinder.describe(signed.change(), request),
+                                    request.query().purpose());
+                            return signed;
+                        }))
+                .compose(signed -> signed.map(submitter::send).orElseGet(Future::succeededFuture));
+    }
+
+    /** Asks the providers among the card's parties, starting with its creator. */
+    private Future<Void> askParties(AdmissionRequest request) {
         return store.read(session -> {
                     CardTable cards = new CardTable(session);
                     Optional<OrganizationId> opener = cards.opener(request.card());

@@ -2,12 +2,15 @@ package health.countersign.member.admission;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Participant;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.List;
 import java.util.Map;
@@ -30,19 +33,34 @@ record RegistrationDetector(LocalMember self, SqlSession session) {
                 lastVisit.isPresent() || new CardTable(session).opener(card).equals(Optional.of(self.id()));
         return hasRegistered
                 && (lastVisit.filter(this::isImport).isEmpty()
-                        || new LinkedCardFinder(session).person(card).hasUnavailableCard());
+                        || session.asSite(
+                                providerOf(self, session, card).site(),
+                                visible -> new LinkedCardFinder(visible)
+                                        .person(card)
+                                        .hasUnavailableCard()));
+    }
+
+    /** Returns the provider on whose behalf this service asks: the site that has created a card, or else the member. */
+    static Participant providerOf(LocalMember self, SqlSession session, CardId card) {
+        return new SiteCardTable(session)
+                .opener(card)
+                .filter(opener -> opener.member().equals(self.id()))
+                .orElse(Participant.of(self.id()));
     }
 
     private Optional<ChangeId> lastOwnVisit(CardId card) {
+        Participant provider = providerOf(self, session, card);
         Optional<ChangeId> pending = new EntryTable(session)
                 .proposed(card, VISIT, true).stream()
+                        .filter(visit ->
+                                SiteTag.authorOf(self.id(), visit.body()).equals(provider))
                         .map(EntryTable.EntryVersion::change)
                         .distinct()
                         .filter(new ProposalTable(session)::isSignedLocally)
                         .reduce((_, later) -> later);
         return pending.or(() -> new ResourceRepository(session)
                 .contents(card, VISIT).entrySet().stream()
-                        .filter(visit -> visit.getValue().author().equals(self.id()))
+                        .filter(visit -> visit.getValue().writtenBy().equals(provider))
                         .max(Map.Entry.comparingByKey())
                         .map(visit -> visit.getValue().change()));
     }

@@ -1,7 +1,6 @@
 package health.countersign.member.admission;
 
 import health.countersign.domain.CardId;
-import health.countersign.domain.Parties;
 import health.countersign.domain.SharingTerm;
 import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.identity.LocalMember;
@@ -19,9 +18,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Decides what this organization does about the cards that a lookup has found for one of its cards. */
-record RemoteMatchRecorder(LocalMember self, SqlSession session, CardId card, Instant now) {
+record RemoteMatchRecorder(LocalMember self, SqlSession session, TreatmentQuery query, Instant now) {
     /** Stores the matches of all members, and returns how many other cards are still of interest. */
     long record(List<RemoteMatch> found) {
+        CardId card = query.card();
         RemoteMatchTable table = new RemoteMatchTable(session);
         LinkedCardGroup person = new LinkedCardFinder(session).person(card);
         Map<CardId, RemoteMatch> best = new TreeMap<>();
@@ -41,16 +41,15 @@ record RemoteMatchRecorder(LocalMember self, SqlSession session, CardId card, In
 
     private Optional<State> stateOf(LinkedCardGroup person, RemoteMatch match) {
         CardId other = match.other();
-        Optional<Parties> parties = new CardTable(session).parties(other);
-        if (parties.isEmpty()
-                || other.equals(card)
+        if (new CardTable(session).parties(other).isEmpty()
+                || other.equals(query.card())
                 || other.isDirectory()
                 || other.isCheck()
                 || person.isDifferentFrom(other)
                 || new PeerDisclosurePolicy(self, session, now).isRestrictedFor(other, self.id())) {
             return Optional.empty();
         }
-        if (self.isAmong(parties.get())) {
+        if (query.isShared(self.epoch(), session, self.id(), other)) {
             // The list of possible duplicates already has the less certain matches among this organization's cards.
             return Optional.of(State.WANTED).filter(_ -> match.certain() && person.isUndecidedAbout(other));
         }

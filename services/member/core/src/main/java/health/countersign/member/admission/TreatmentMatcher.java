@@ -5,6 +5,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.domain.SiteId;
 import health.countersign.fhir.identity.MatchScoreFactor;
 import health.countersign.fhir.identity.PatientSimilarityScorer;
 import health.countersign.member.card.PeerDisclosurePolicy;
@@ -20,6 +21,7 @@ import health.countersign.store.entry.RemoteMatch;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.SiteExclusionFinder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -55,6 +57,7 @@ public record TreatmentMatcher(LocalMember self, SqlSession session, Instant now
         Epoch epoch = self.epoch();
         if (epoch.sharing().isEmpty()
                 || !epoch.document().writes(requester, Section.IDENTITY)
+                || !query.site().stream().map(SiteId::host).allMatch(requester::equals)
                 || query.card().isDirectory()
                 || query.card().isCheck()) {
             throw Problems.forbidden("Only a provider looks up its patients, and only under a sharing term.");
@@ -84,24 +87,25 @@ public record TreatmentMatcher(LocalMember self, SqlSession session, Instant now
                 .toList();
         PeerDisclosurePolicy policy = new PeerDisclosurePolicy(self, session, now);
         ProfileRepository profiles = new ProfileRepository(self.epoch(), session);
-        CardTable cards = new CardTable(session);
         List<Person> certain =
                 people.stream().filter(person -> isCertain(query, person)).toList();
         List<RemoteMatch> disclosed = people.stream()
-                .filter(person -> PatientQuery.isDisclosed(person, policy, requester))
+                .filter(person -> PatientQuery.isDisclosed(person, policy, requester) && !excludesSite(query, person))
                 .flatMap(person -> matches(query, person, certain.contains(person) && !hasRival(person, certain)))
-                .filter(match -> cards.opener(match.other())
-                        .filter(profiles::isDiscoverable)
-                        .isPresent())
+                .filter(match -> profiles.isDiscoverable(match.other()))
                 .limit(MAX_MATCHES)
                 .toList();
         List<CardId> found = people.stream()
                 .flatMap(person -> person.cards().stream())
-                .filter(card -> cards.parties(card)
-                        .filter(parties -> !self.epoch().isParty(parties, requester))
-                        .isPresent())
+                .filter(card -> !query.isShared(self.epoch(), session, requester, card))
                 .toList();
         return new Result(disclosed, found);
+    }
+
+    private boolean excludesSite(TreatmentQuery query, Person person) {
+        SiteExclusionFinder exclusions = new SiteExclusionFinder(session, now);
+        return query.site().stream()
+                .anyMatch(site -> person.cards().stream().anyMatch(card -> exclusions.excludes(card, site)));
     }
 
     /** The cards that are linked with the provider's own need no further evidence. */

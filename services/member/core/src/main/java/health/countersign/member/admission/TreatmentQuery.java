@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.fhir.identity.NormalizedPatientProfile;
 import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.emergency.PatientQuery;
@@ -17,6 +19,8 @@ import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.SiteCardTable;
+import health.countersign.store.ledger.SiteExclusionFinder;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,9 +33,10 @@ import java.util.stream.Collectors;
  * A provider's search for the other cards of a patient whom it has registered.
  *
  * @param card the card on which the provider has registered her
+ * @param site the site that has registered her, unless a member has
  * @param memberIds her {@linkplain CoverageStatement#qualifiedMemberIds member ids with their payers}
  */
-public record TreatmentQuery(CardId card, PatientQuery demographics, Set<String> memberIds) {
+public record TreatmentQuery(CardId card, Optional<SiteId> site, PatientQuery demographics, Set<String> memberIds) {
     private static final int MAX_MEMBER_IDS = 50;
 
     public TreatmentQuery {
@@ -46,11 +51,15 @@ public record TreatmentQuery(CardId card, PatientQuery demographics, Set<String>
         Epoch epoch = self.epoch();
         CardTable cards = new CardTable(session);
         ProfileRepository profiles = new ProfileRepository(epoch, session);
+        Optional<SiteId> site =
+                RegistrationDetector.providerOf(self, session, card).site();
+
         boolean mayAsk = epoch.sharing().isPresent()
                 && cards.parties(card).filter(self::isAmong).isPresent()
                 && !CardRestrictions.forAuthor(session, card, now, Set.of()).applyTo(self.id())
                 && profiles.isDiscoverable(self.id())
-                && cards.opener(card).filter(profiles::isDiscoverable).isPresent();
+                && profiles.isDiscoverable(card)
+                && site.stream().noneMatch(own -> new SiteExclusionFinder(session, now).excludes(card, own));
         ResourceRepository resources = new ResourceRepository(session);
         return resources.ofCard(card, "Patient").stream()
                 .filter(_ -> mayAsk)
@@ -60,6 +69,7 @@ public record TreatmentQuery(CardId card, PatientQuery demographics, Set<String>
                         patient -> patient.path("identifier").size()))
                 .map(patient -> new TreatmentQuery(
                         card,
+                        site,
                         new PatientQuery(patient.retain(NormalizedPatientProfile.ELEMENTS), reason),
                         memberIdsOf(epoch, session, List.of(card))));
     }
@@ -89,6 +99,7 @@ public record TreatmentQuery(CardId card, PatientQuery demographics, Set<String>
         try {
             return new TreatmentQuery(
                     new CardId(body.path("card").asText()),
+                    SiteId.parse(body.path("site").asText()),
                     PatientQuery.parse(FhirJsonCodec.bytes(body.path("query"))),
                     memberIds.valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
         } catch (IllegalArgumentException _) {
@@ -98,12 +109,23 @@ public record TreatmentQuery(CardId card, PatientQuery demographics, Set<String>
 
     ObjectNode tree() {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("card", card.value());
+        site.ifPresent(own -> body.put("site", own.value()));
         memberIds.stream().sorted().forEach(body.putArray("memberIds")::add);
         return body.set("query", demographics.tree());
     }
 
     /** Returns the purpose of use that the audit log records. */
     public Optional<String> purpose() {
-        return Optional.of("TREAT: " + demographics.reason());
+        return Optional.of("TREAT: " + demographics.reason()
+                + site.map(own -> " (site " + own + ")").orElse(""));
+    }
+
+    /** Returns whether the provider that asks, which is the given member or its site, is a party of a card. */
+    boolean isShared(Epoch epoch, SqlSession session, OrganizationId requester, CardId other) {
+        return new CardTable(session)
+                        .parties(other)
+                        .filter(parties -> epoch.isParty(parties, requester))
+                        .isPresent()
+                && site.stream().allMatch(own -> new SiteCardTable(session).isAdmitted(own, other));
     }
 }

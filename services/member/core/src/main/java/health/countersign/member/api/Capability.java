@@ -20,6 +20,12 @@ public interface Capability {
      */
     default void mount(Router router) {}
 
+    /**
+     * Mounts the routes that serve one site. They must reach the store only through the given dependencies. The server
+     * keeps only the routes that it lists as isolated. This method must not block.
+     */
+    default void mountForSite(Router router, SharedApiDependencies site) {}
+
     /** Loads the resources that the routes need. If the future fails, the service does not start. */
     default Future<Void> start(Vertx vertx) {
         return Future.succeededFuture();

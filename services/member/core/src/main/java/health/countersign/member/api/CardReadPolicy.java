@@ -14,6 +14,7 @@ import health.countersign.platform.http.Problems;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.CardTable;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
@@ -57,10 +58,12 @@ public record CardReadPolicy(Caller caller) {
     }
 
     /**
-     * Checks that the caller is allowed to read the card. If a patient requests another person's card, fails with 404.
+     * Fails with 404 if a patient or a site requests a card that is not one of its own.
      */
     public void require(SqlSession session, CardId card) {
-        if (!readsAllCards() && !ownCards(session).contains(card)) {
+        boolean isOutsideSite = caller.site().isPresent()
+                && new CardTable(session).expectedParties(card).isEmpty();
+        if (isOutsideSite || (!readsAllCards() && !ownCards(session).contains(card))) {
             throw Problems.notFound();
         }
     }

@@ -99,7 +99,7 @@ public final class AccessAuditor {
             Caller caller, Function<SqlSession, List<CardId>> selector, String what, Optional<String> reason) {
         long now = clock.millis();
         return store.update(session -> new AuditLogTable(session)
-                .add(selector.apply(session).stream()
+                .add(session.asSite(caller.site(), selector).stream()
                         .map(card -> entry(now, caller, card, truncate(what), reason))
                         .toList()));
     }

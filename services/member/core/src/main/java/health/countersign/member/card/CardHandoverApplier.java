@@ -13,6 +13,8 @@ import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.PartialCardTable;
 import health.countersign.store.ledger.PartialCardTable.Cause;
 import health.countersign.store.ledger.RevokedAdmissionTable;
+import health.countersign.store.ledger.SiteCardTable;
+import health.countersign.store.proposal.RestrictionTable;
 import health.countersign.store.proposal.TouchVersionTable;
 import java.time.Instant;
 import java.util.stream.Stream;
@@ -71,6 +73,11 @@ public record CardHandoverApplier(LocalMember self, SqlSession session, Instant 
             }
         } else if (self.isAmong(header.parties())) {
             partial.add(card, Cause.NO_LONGER_PARTY);
+            // An excluded host returns with its sites when the exclusion ends.
+            if (new RestrictionTable(session)
+                    .current(card).stream().noneMatch(stored -> stored.terms().appliesTo(self.id()))) {
+                new SiteCardTable(session).onHostRemoved(self.id(), header);
+            }
         }
     }
 }

@@ -16,6 +16,7 @@ import health.countersign.store.content.RedactedContent;
 import health.countersign.store.content.SectionKeyContentCipher;
 import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,8 @@ public record ChangeContentDecryptor(LocalMember self, SqlSession session) {
         }
         Optional<Bytes> restrictedKey =
                 header.audience().flatMap(audience -> new RestrictedChangeTable(session).key(ChangeId.of(header)));
-        if (restrictedKey.isEmpty() && header.isWithheldFrom(self.id())) {
+        boolean isHiddenFromSite = session.site().isPresent() && !new EntryTable(session).contains(ChangeId.of(header));
+        if (isHiddenFromSite || (restrictedKey.isEmpty() && header.isWithheldFrom(self.id()))) {
             return new ContentDecryptionResult.Closed();
         }
         Optional<SectionKeySet> keys = new ChangeKeyFinder(self, session).keysOf(header);

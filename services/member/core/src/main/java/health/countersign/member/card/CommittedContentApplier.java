@@ -9,6 +9,7 @@ import health.countersign.domain.Section;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.rules.resource.Site;
 import health.countersign.store.check.CheckCommitHandler;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
@@ -17,6 +18,7 @@ import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.SearchIndexEntry;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.RestrictionCheckQueue;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
@@ -82,6 +84,11 @@ public record CommittedContentApplier(LocalMember self, SqlSession session, Inst
             new RestrictionCheckQueue(session).schedule(header.card(), now);
         }
         Set<String> types = entries.stream().map(EntryKey::type).collect(Collectors.toSet());
+        if (entries.size() == 1 && types.contains(Site.TYPE) && !header.card().isDirectory()) {
+            new EntryTable(session)
+                    .of(proposal.id())
+                    .forEach(entry -> new SiteCardTable(session).onCommitted(proposal, entry.body()));
+        }
         markReceivables(proposal, types);
         new PartyWorkScheduler(self, session, now).onEntries(proposal, types);
     }

@@ -10,6 +10,7 @@ import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.auth.Caller;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.CardTable;
@@ -61,7 +62,11 @@ final class EditPermission {
 
     /** Returns whether another organization wrote the latest version of an entry. */
     boolean isForeign(EntryNode node) {
-        return node.stored.isPresent() && !author(node).equals(Optional.of(self.id()));
+        return node.stored
+                .filter(version -> !author(node)
+                        .map(signer -> SiteTag.authorOf(signer, version.body()))
+                        .equals(Optional.of(updates.caller().participant())))
+                .isPresent();
     }
 
     /** Returns whether this organization can write a medical entry to a card now. */

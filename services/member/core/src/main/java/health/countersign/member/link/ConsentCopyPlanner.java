@@ -14,6 +14,7 @@ import health.countersign.rules.resource.DerivedConsent;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.GuardianRestrictionMark;
 import health.countersign.rules.resource.PermittingConsent;
+import health.countersign.rules.resource.RefusalInterpreter;
 import health.countersign.rules.resource.RestrictingConsent;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
@@ -101,10 +102,12 @@ public record ConsentCopyPlanner(LocalMember self, SqlSession session) {
         ConsentCopyOrigin origin = new ConsentCopyOrigin(
                 original.card(), original.stored().id(), original.stored().change());
         boolean enforced = PermittingConsent.of(original.tree(), self.epoch())
-                .map(PermittingConsent::until)
-                .or(() -> RestrictingConsent.of(original.tree(), self.epoch()).map(RestrictingConsent::until))
-                .filter(now::isBefore)
-                .isPresent();
+                        .map(PermittingConsent::until)
+                        .or(() -> RestrictingConsent.of(original.tree(), self.epoch())
+                                .map(RestrictingConsent::until))
+                        .filter(now::isBefore)
+                        .isPresent()
+                || !RefusalInterpreter.sitesRefusedAfter(original.tree(), now).isEmpty();
         Optional<ObjectNode> wanted = copy(original, origin, target);
         Optional<Consent> existing = find(target, origin.idOn(target));
         if (enforced && isNamed(self.id(), original)) {

@@ -9,13 +9,14 @@ import health.countersign.domain.SharingTerm;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PatientSimilarity;
 import health.countersign.fhir.identity.PatientSimilarityScorer;
+import health.countersign.member.profile.SiteDirectory;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CardLink;
 import health.countersign.store.entry.CardPatientReader;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.RemoteMatchTable;
 import health.countersign.store.entry.ResourceRepository;
-import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,12 @@ public record PatientComparisonRenderer(Epoch epoch, SqlSession session) {
                 .put("score", row.match().score());
         row.match().reasons().forEach(pair.putArray("reasons")::add);
         described(row.card()).stream().limit(1).map(this::patient).forEach(pair.putArray("patients")::add);
-        new CardTable(session).opener(row.other()).ifPresent(provider -> pair.put("provider", provider.value()));
+        // The lookup has disclosed the card, although a site cannot read it.
+        session.asSite(Optional.empty(), all -> new SiteCardTable(all).opener(row.other()))
+                .ifPresent(provider -> {
+                    pair.put("provider", provider.member().value());
+                    provider.site().ifPresent(site -> pair.put("site", new SiteDirectory(session).nameOf(site)));
+                });
         pair.putArray("linkedBy");
         return pair.put("needsConsent", epoch.sharing().equals(Optional.of(SharingTerm.CONSENT)));
     }

@@ -15,10 +15,12 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Section;
 import health.countersign.platform.auth.Caller;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
@@ -51,7 +53,7 @@ public record EntryVersions(CardId card, List<Content> versions) {
     /** Adds the undecided versions of the caller's organization, on which its next version builds. */
     public EntryVersions withPending(EntryTable entries, CurrentResourceVersion entry, Caller caller) {
         OrganizationId self = caller.organization();
-        Stream<Content> pending = entries.proposedBy(self, card, entry.type(), entry.id()).stream()
+        Stream<Content> pending = entries.proposedBy(caller.participant(), card, entry.type(), entry.id()).stream()
                 .map(version ->
                         new Content(version.change(), caller.requestTime().toEpochMilli(), self, version.body()));
         return new EntryVersions(card, Stream.concat(pending, versions.stream()).toList());
@@ -67,8 +69,8 @@ public record EntryVersions(CardId card, List<Content> versions) {
         return versions.getFirst();
     }
 
-    public boolean hasVersionBy(OrganizationId author) {
-        return versions.stream().anyMatch(version -> version.author().equals(author));
+    public boolean hasVersionBy(Participant author) {
+        return versions.stream().anyMatch(version -> version.writtenBy().equals(author));
     }
 
     /**
@@ -100,12 +102,13 @@ public record EntryVersions(CardId card, List<Content> versions) {
     }
 
     public MergeResult edit(Caller caller, JsonNode resource) {
-        return StatementMerger.edit(latest().tree(), resource, sourceOf(caller, resource));
+        return StatementMerger.edit(
+                SiteTag.removeFrom(latest().tree()), SiteTag.removeFrom(resource), sourceOf(caller, resource));
     }
 
     /** See {@link EntryHistory#asStatedBy}. */
-    public JsonNode asStatedBy(OrganizationId organization, String source) {
-        return history(false).asStatedBy(organization.value(), source);
+    public JsonNode asStatedBy(Participant author, String source) {
+        return history(false).asStatedBy(author.value(), source);
     }
 
     /** See {@link EntryHistory#asStatedBy(Statement)}. */
@@ -132,7 +135,9 @@ public record EntryVersions(CardId card, List<Content> versions) {
     private EntryHistory history(boolean comparesSource) {
         List<StoredVersion> stored = versions.reversed().stream()
                 .map(version -> new StoredVersion(
-                        version.author().value(), Instant.ofEpochMilli(version.changed()), version.tree()))
+                        version.writtenBy().value(),
+                        Instant.ofEpochMilli(version.changed()),
+                        SiteTag.removeFrom(version.tree())))
                 .toList();
         return new EntryHistory(stored, resource -> content(resource, comparesSource));
     }

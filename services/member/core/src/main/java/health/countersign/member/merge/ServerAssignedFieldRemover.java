@@ -10,6 +10,7 @@ import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.label.ContainedCopy;
 import health.countersign.rules.resource.DirectoryContentPolicy;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.content.AttachmentReference;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class ServerAssignedFieldRemover {
 
     /** Returns a normalized copy, which may share nodes with the resource. */
     public static ObjectNode of(JsonNode stamped) {
-        JsonNode resource = Stamp.removeFrom(stamped);
+        JsonNode resource = SiteTag.removeFrom(Stamp.removeFrom(stamped));
         ObjectNode content = ((ObjectNode) resource).objectNode();
         content.setAll((ObjectNode) resource);
         content.remove("id");

@@ -37,6 +37,7 @@ public final class CarePartyPlanner {
     private final Instant now;
     private final LinkedCardGroup person;
     private final PartyHistory history;
+    private final TreatingSiteFinder sites;
     private final List<CoverageStatement> statements;
 
     public CarePartyPlanner(LocalMember self, Epoch epoch, SqlSession session, CardId card, Instant now) {
@@ -46,6 +47,7 @@ public final class CarePartyPlanner {
         this.now = now;
         this.person = new LinkedCardFinder(session).person(card);
         this.history = new PartyHistory(self, session, card);
+        this.sites = new TreatingSiteFinder(session, card);
         this.statements = new CoverageStatementReader(epoch, session).of(person.undisputed());
     }
 
@@ -88,10 +90,11 @@ public final class CarePartyPlanner {
 
     private boolean wasAdmittedForAnother(OrganizationId party) {
         return history.lastStepOf(party)
-                .filter(step -> step.is(HandoverCause.Kind.ADMISSION))
-                .flatMap(step -> step.cause().flatMap(HandoverCause::card))
-                .filter(person::isDifferentFrom)
-                .isPresent();
+                        .filter(step -> step.is(HandoverCause.Kind.ADMISSION))
+                        .flatMap(step -> step.cause().flatMap(HandoverCause::card))
+                        .filter(person::isDifferentFrom)
+                        .isPresent()
+                && !sites.hasTreatingSite(party);
     }
 
     private boolean coversOnlyAnother(OrganizationId party) {

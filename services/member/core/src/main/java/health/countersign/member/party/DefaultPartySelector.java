@@ -9,6 +9,7 @@ import health.countersign.domain.Parties;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
 import health.countersign.rules.resource.MemberReferenceResolver;
+import health.countersign.rules.resource.SiteTag;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -52,8 +53,15 @@ public final class DefaultPartySelector {
                 .filter(partner -> document.writes(partner, Section.IDENTITY))
                 .forEach(parties::add);
         if (epoch.sharing().isPresent()) {
-            parties.addAll(offices.get());
-            addNeeded(epoch, author, partners, parties);
+            // A host's offices do not work for its sites, so they are parties only if a policy needs them.
+            if (resources.stream().noneMatch(SiteTag::isIn)) {
+                parties.addAll(offices.get());
+            }
+            addNeeded(
+                    epoch,
+                    author,
+                    Stream.concat(partners.stream(), offices.get().stream()).toList(),
+                    parties);
         } else {
             Set<Set<Role>> coveredRoles =
                     named.stream().map(Organization::roles).collect(Collectors.toSet());

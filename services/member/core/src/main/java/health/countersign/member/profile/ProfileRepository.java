@@ -8,6 +8,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,15 @@ public final class ProfileRepository {
                 && stored(provider).map(ProfileResource::new).stream()
                         .flatMap(profile -> profile.discovery().stream())
                         .allMatch("on"::equals);
+    }
+
+    /** Returns whether the member and the site that have created a card take part in lookups. */
+    public boolean isDiscoverable(CardId card) {
+        return new SiteCardTable(resources.session())
+                .opener(card)
+                .filter(opener -> isDiscoverable(opener.member())
+                        && opener.site().stream().allMatch(new SiteDirectory(resources.session())::isDiscoverable))
+                .isPresent();
     }
 
     private Optional<JsonNode> stored(OrganizationId member) {

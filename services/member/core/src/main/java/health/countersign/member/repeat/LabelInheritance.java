@@ -169,7 +169,7 @@ public record LabelInheritance(SqlSession session, Caller caller, AttachmentText
         Set<String> keys = facts.keysOf(entry.card(), entry.resource(), texts);
         // Nobody can take back what another organization wrote, or what a user has deliberately shared.
         current.filter(version -> before.isEmpty()
-                        && (!version.author().equals(caller.organization())
+                        && (!version.writtenBy().equals(caller.participant())
                                 || reader.wasRestricted(stored.orElseThrow())))
                 .ifPresent(version -> keys.removeAll(facts.keysOf(entry.card(), version.tree(), texts)));
         return Stream.concat(before.stream(), facts.level(keys).stream()).max(Comparator.naturalOrder());

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
+import health.countersign.domain.SiteId;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.report.ProposalStatusRenderer.Report;
 import health.countersign.platform.auth.SmartScope;
 import health.countersign.store.content.Content;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ContentState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
@@ -30,7 +32,7 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
     /** Returns whether a lock hides a change whatever it contains, so that its content need not be read. */
     boolean isLockedAway(Header header) {
         return !access.lists(header.card())
-                && !header.author().equals(self.id())
+                && !isOwn(header)
                 && header.handover().isEmpty()
                 && header.erasure().isEmpty();
     }
@@ -68,6 +70,15 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
     }
 
     /** Removes the reviewers' findings, which can describe other entries, such as an allergy to a prescribed drug. */
+    private boolean isOwn(Header header) {
+        Optional<SiteId> site = access.caller().site();
+        return header.author().equals(self.id())
+                && (site.isEmpty()
+                        || new SiteCardTable(access.session())
+                                .siteOf(ChangeId.of(header))
+                                .equals(site));
+    }
+
     private static void removeFindings(ObjectNode body) {
         body.path("approvals").forEach(approval -> ((ObjectNode) approval).putArray("remarks"));
         body.path("refusals").forEach(refusal -> ((ObjectNode) refusal).putArray("reasons"));
@@ -85,8 +96,7 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
         }
         List<Content.Entry> entries = content.get();
         return entries.isEmpty()
-                ? !access.isScopeLimited(card)
-                        && (access.lock(card).isEmpty() || header.author().equals(self.id()))
+                ? !access.isScopeLimited(card) && (access.lock(card).isEmpty() || isOwn(header))
                 : entries.stream().anyMatch(entry -> allows(header, entry));
     }
 

@@ -7,6 +7,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Section;
 import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ConsentEffect;
@@ -20,6 +21,7 @@ import health.countersign.rules.resource.DerivedConsent;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.RestrictingConsent;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentEntryPager;
 import health.countersign.store.entry.EntryTable.EntryKey;
@@ -143,7 +145,7 @@ final class CommittedEntryRenderer {
         }
         change.receipt().ifPresent(receipt -> {
             node.set("remarks", remarks.render(access, card, receipt.approvals(), entry.position()));
-            addFirstAuthor(node, entry, receipt.author(), authors);
+            addAuthors(node, entry, SiteTag.authorOf(receipt.author(), entry.body()), authors);
         });
         Optional.ofNullable(additions.get(entry.name())).ifPresent(node::setAll);
         if (entry.type().equals(PermittingConsent.TYPE)) {
@@ -154,10 +156,10 @@ final class CommittedEntryRenderer {
         return node.putRawValue("resource", CardJsonRenderer.raw(entry.body()));
     }
 
-    private static void addFirstAuthor(
-            ObjectNode node, EntryVersion entry, OrganizationId author, EntryAuthorFinder authors) {
-        OrganizationId first = authors.authorsOf(entry.type(), entry.id(), entry.change(), author)
-                .get(0);
+    private static void addAuthors(ObjectNode node, EntryVersion entry, Participant author, EntryAuthorFinder authors) {
+        author.site().ifPresent(site -> node.put("site", site.value()));
+        Participant first = authors.authorsOf(entry.type(), entry.id(), entry.change(), author)
+                .getFirst();
         if (!first.equals(author)) {
             node.put("firstAuthor", first.value());
         }
@@ -210,6 +212,7 @@ final class CommittedEntryRenderer {
     private static void addRefusal(ObjectNode node, ConsentRefusal refusal) {
         node.put("stricter", refusal.stricter());
         refusal.guardians().forEach(node.putArray("guardians")::add);
+        refusal.sites().forEach(site -> node.withArrayProperty("sites").add(site.value()));
         ArrayNode restrictions = node.putArray("restrictions");
         for (RestrictingConsent restriction : refusal.restrictions()) {
             ObjectNode item = restrictions.addObject();

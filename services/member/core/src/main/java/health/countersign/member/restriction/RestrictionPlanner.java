@@ -18,6 +18,7 @@ import health.countersign.member.party.PlannedHandover;
 import health.countersign.member.party.SubstituteFinder;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.DerivedConsentPlanner;
+import health.countersign.member.submit.SiteAdmissionPlanner;
 import health.countersign.member.submit.Submission;
 import health.countersign.rules.resource.DerivedConsent;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -81,6 +82,9 @@ public record RestrictionPlanner(LocalMember self, SqlSession session, CardId ca
                                     .or(() -> derived(epoch, now))
                                     .or(() -> handover(epoch, parties, restrictions))
                                     .flatMap(change -> rank(epoch, parties, restrictions, change)))
+                            .or(() -> new SiteAdmissionPlanner(session, card)
+                                    .nextRevocation(self.id())
+                                    .map(revocation -> new PlannedChange(revocation, 0)))
                             .or(() -> care(now)
                                     .flatMap(planner -> planner.next(parties))
                                     .map(planned -> new PlannedChange(submission(planned), rank(planned))));

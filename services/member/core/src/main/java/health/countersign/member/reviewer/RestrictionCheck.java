@@ -8,6 +8,7 @@ import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Section;
 import health.countersign.domain.SharingRestriction;
@@ -21,6 +22,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.PermittingConsent;
 import health.countersign.rules.resource.RestrictingConsent;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CardPatientReader;
 import health.countersign.store.entry.CurrentResourceVersion;
@@ -28,6 +30,7 @@ import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.RestrictionTable;
 import java.time.Instant;
 import java.util.Comparator;
@@ -155,7 +158,8 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
         if (header.opensCard()
                 && cardsOfSamePerson(resources)
                         .anyMatch(other -> restrictions.apply(other).pause(epoch, header.parties())
-                                && (epoch.sharing().isEmpty() || wasParty(header.author(), other)))) {
+                                && (epoch.sharing().isEmpty()
+                                        || wasParty(SiteTag.authorOf(header.author(), resources.getFirst()), other)))) {
             return Optional.of(Violation.SECOND_CARD);
         }
         return header.section() == Section.IDENTITY
@@ -165,11 +169,15 @@ public record RestrictionCheck(Epoch epoch, SqlSession session, Function<CardId,
     }
 
     /** To a provider that has never shared her card, a patient's restriction must look as if she had no card. */
-    private boolean wasParty(OrganizationId provider, CardId card) {
+    private boolean wasParty(Participant provider, CardId card) {
+        if (provider.site().isPresent()) {
+            return new SiteCardTable(session).find(provider.site().get(), card).isPresent();
+        }
         return new CommittedChangeTable(session)
                 .stream(card)
                         .map(change -> change.evidence().header())
-                        .anyMatch(header -> epoch.isParty(header.newParties().orElse(header.parties()), provider));
+                        .anyMatch(header ->
+                                epoch.isParty(header.newParties().orElse(header.parties()), provider.member()));
     }
 
     /**

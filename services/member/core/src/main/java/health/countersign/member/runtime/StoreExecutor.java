@@ -1,6 +1,7 @@
 package health.countersign.member.runtime;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.SiteId;
 import health.countersign.member.runtime.MeteredRead.Completed;
 import health.countersign.member.runtime.MeteredRead.Deferred;
 import health.countersign.member.runtime.MeteredRead.Outcome;
@@ -11,6 +12,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -26,13 +28,33 @@ public final class StoreExecutor {
     private final Context context;
     private final WorkerExecutor workers;
     private final Database database;
-    private final LargeCardQueue largeCards = new LargeCardQueue(LargeCardQueue.MAX_WAIT);
+    private final LargeCardQueue largeCards;
+    private final Optional<SiteId> site;
 
     /** Creates an executor whose futures all complete on the caller's Vert.x context. */
     public StoreExecutor(Vertx vertx, String name, Database database) {
         this.context = vertx.getOrCreateContext();
         this.workers = vertx.createSharedWorkerExecutor(name, THREADS);
         this.database = database;
+        this.largeCards = new LargeCardQueue(LargeCardQueue.MAX_WAIT);
+        this.site = Optional.empty();
+    }
+
+    private StoreExecutor(StoreExecutor shared, Optional<SiteId> site) {
+        this.context = shared.context;
+        this.workers = shared.workers;
+        this.database = shared.database;
+        this.largeCards = shared.largeCards;
+        this.site = site;
+    }
+
+    /** Returns an executor on the same threads whose queries see only a site's rows, or all rows if it is empty. */
+    public StoreExecutor forSite(Optional<SiteId> reader) {
+        return new StoreExecutor(this, reader);
+    }
+
+    private <T> Function<SqlSession, T> filtered(Function<SqlSession, T> work) {
+        return site.isEmpty() ? work : session -> session.asSite(site, work);
     }
 
     /** Runs a computation on a worker thread, in parallel with other work. */
@@ -43,7 +65,7 @@ public final class StoreExecutor {
     /** Reads the store on a worker thread. */
     public <T> Future<T> read(Function<SqlSession, T> work) {
         long queuedNanos = System.nanoTime();
-        return compute(() -> database.read(queuedNanos, work));
+        return compute(() -> database.read(queuedNanos, filtered(work)));
     }
 
     /**
@@ -92,7 +114,7 @@ public final class StoreExecutor {
 
     /** Writes to the store. The future succeeds when the write is durable. */
     public <T> Future<T> write(Function<SqlSession, T> work) {
-        return onContext(database.write(work));
+        return onContext(database.write(filtered(work)));
     }
 
     /** Writes to the store without returning a result. The future succeeds when the write is durable. */
@@ -105,7 +127,7 @@ public final class StoreExecutor {
      * longer.
      */
     public <T> Future<T> writeDeferred(Function<SqlSession, T> work) {
-        return onContext(database.writeInBackground(work));
+        return onContext(database.writeInBackground(filtered(work)));
     }
 
     public Future<Void> updateDeferred(Consumer<SqlSession> work) {

@@ -6,6 +6,7 @@ import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -44,7 +45,9 @@ public record CompanionChanges(
      *
      * @param complete see {@link ProposalSigner#sign}
      */
-    public SignedChanges sign(SqlSession session, ProposalSigner signer, List<Submission> group, boolean complete) {
+    public SignedChanges sign(
+            SqlSession session, ProposalSigner signer, SiteAttributor site, List<Submission> group, boolean complete) {
+        Instant now = signer.clock().instant();
         int room = HeaderExtensions.MAX_GROUP - group.size();
         CardId card = group.get(0).card();
         List<Submission> atomic = new ArrayList<>();
@@ -55,14 +58,15 @@ public record CompanionChanges(
         }
         int offset = atomic.size();
         atomic.addAll(group);
-        List<OutboxRecord> signed = signer.sign(session, atomic, complete);
+        List<OutboxRecord> signed = signer.sign(session, site.apply(session, atomic, now), complete);
         signed.subList(0, offset).forEach(companion -> audit.accept(session, companion));
         List<OutboxRecord> all = new ArrayList<>(signed);
         for (Submission companion : separate) {
             Submission dependent = companion.card().equals(card)
                     ? companion.requiring(signed.get(signed.size() - 1).change())
                     : companion;
-            OutboxRecord next = signer.sign(session, List.of(dependent), false).get(0);
+            OutboxRecord next = signer.sign(session, site.apply(session, List.of(dependent), now), false)
+                    .get(0);
             new AutoResubmissionTable(session).add(next.change(), companion.deadline());
             audit.accept(session, next);
             all.add(next);

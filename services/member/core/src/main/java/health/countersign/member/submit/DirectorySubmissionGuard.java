@@ -5,10 +5,12 @@ import health.countersign.domain.Parties;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.profile.ProfileResource;
 import health.countersign.member.relationship.ProfileValidator;
+import health.countersign.member.relationship.SiteValidator;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.HomeAddressDetector;
+import health.countersign.rules.resource.Site;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import java.util.Optional;
@@ -46,6 +48,9 @@ public record DirectorySubmissionGuard(LocalMember self, Epoch epoch) {
         submission.entries().stream()
                 .filter(entry -> ProfileResource.isProfile(self.id(), entry.type(), entry.id()))
                 .forEach(entry -> new ProfileValidator(epoch, session).validate(entry.resource(), self.id()));
+        submission.entries().stream()
+                .filter(entry -> Site.isEntry(entry.type(), entry.id()))
+                .forEach(entry -> new SiteValidator(epoch, self.id()).validate(entry.resource()));
         return new CardTable(session).expectedParties(submission.card()).orElseGet(epoch::allMemberParties);
     }
 }

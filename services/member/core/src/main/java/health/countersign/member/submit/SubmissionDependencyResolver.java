@@ -25,12 +25,14 @@ import health.countersign.rules.CardEntry;
 import health.countersign.rules.billing.UniquenessKeyBuilder;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.RestrictingConsent;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.ErasureTable;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable.EntryVersion;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
 import health.countersign.store.proposal.TouchVersionTable;
@@ -272,7 +274,13 @@ record SubmissionDependencyResolver(LocalMember self, SqlSession session, Stored
                         .containsKey(submission.entries().get(index).name()))
                 .mapToObj(index -> latest.apply(index).map(change -> version(index, change)))
                 .flatMap(Optional::stream)
-                .filter(version -> !version.author().equals(self.id()))
+                .filter(version -> !version.author().equals(self.id())
+                        || !new SiteCardTable(session)
+                                .siteOf(version.change())
+                                .equals(SiteTag.authorOf(
+                                                self.id(),
+                                                submission.resources().getFirst())
+                                        .site()))
                 .toList();
         unseen.forEach(this::requireOwnRelationship);
         if (!unseen.isEmpty()) {

@@ -24,13 +24,7 @@ record SubmissionRestrictionGuard(LocalMember self, Epoch epoch, SqlSession sess
      */
     void require(Header header, Submission submission) {
         if (!RestrictedEntryAccess.touchesOnlyOwnEntries(session, header)) {
-            throw new ProblemException(
-                    409,
-                    "restricted-entry-foreign",
-                    "Entry belongs to another organization",
-                    "Only the organization that last wrote an entry can restrict it, or update it while it is"
-                            + " restricted. An update also restricts an entry if it adds a restricted fact."
-                            + " Write a new entry instead.");
+            throw foreignEntry();
         }
         RestrictionCheck check = new RestrictionCheck(
                 epoch,
@@ -71,7 +65,17 @@ record SubmissionRestrictionGuard(LocalMember self, Epoch epoch, SqlSession sess
         };
     }
 
-    private static ProblemException violated(String detail) {
+    static ProblemException foreignEntry() {
+        return new ProblemException(
+                409,
+                "restricted-entry-foreign",
+                "Entry belongs to another organization",
+                "Only the organization that last wrote an entry can restrict it, or update it while it is"
+                        + " restricted. An update also restricts an entry if it adds a restricted fact."
+                        + " Write a new entry instead.");
+    }
+
+    static ProblemException violated(String detail) {
         return new ProblemException(409, "restriction-violated", "Patient has restricted sharing", detail);
     }
 }

@@ -12,6 +12,7 @@ import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
+import health.countersign.rules.resource.Site;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ProposalOutbox;
@@ -22,6 +23,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -45,7 +47,9 @@ public final class Submitter {
     private final ChangeUpdateNotifier waiters;
     private final AdmissionController admission;
     private final WriteGate gate;
-    private final Set<ChangeId> unconfirmed = new LinkedHashSet<>();
+    private final Set<ChangeId> unconfirmed;
+
+    private final SiteAttributor attributor;
 
     /** @param ledgerNanos supplies the ledger's recent latency per batch, in nanoseconds */
     public Submitter(
@@ -62,7 +66,26 @@ public final class Submitter {
         this.waiters = waiters;
         this.admission = new AdmissionController(System::nanoTime, ledgerNanos);
         this.gate = new WriteGate(vertx, signer.self(), store);
+        this.unconfirmed = new LinkedHashSet<>();
+        this.attributor = SiteAttributor.NONE;
         waiters.onDecided(admission::onDecided);
+    }
+
+    private Submitter(Submitter shared, Site site) {
+        this.vertx = shared.vertx;
+        this.store = shared.store;
+        this.signer = shared.signer;
+        this.log = shared.log;
+        this.waiters = shared.waiters;
+        this.admission = shared.admission;
+        this.gate = shared.gate;
+        this.unconfirmed = shared.unconfirmed;
+        this.attributor = new SiteAttributor(Optional.of(site));
+    }
+
+    /** Returns a submitter that shares this one's limits and outbox, and writes in the name of a site. */
+    public Submitter forSite(Site site) {
+        return new Submitter(this, site);
     }
 
     public WriteGate gate() {
@@ -200,10 +223,15 @@ public final class Submitter {
      * @return the id of the withdrawn change
      */
     public Future<ChangeId> withdraw(ChangeId change) {
-        return store.write(session -> signer.withdraw(session, change)).compose(withdrawalResult -> {
-            StoredProposal proposal = withdrawalResult.proposal();
-            return send(withdrawalResult.refusal(), proposal.header().card()).map(proposal.change());
-        });
+        return store.write(session -> {
+                    attributor.requireAuthorOf(session, change);
+                    return signer.withdraw(session, change);
+                })
+                .compose(withdrawalResult -> {
+                    StoredProposal proposal = withdrawalResult.proposal();
+                    return send(withdrawalResult.refusal(), proposal.header().card())
+                            .map(proposal.change());
+                });
     }
 
     /**
@@ -277,16 +305,17 @@ public final class Submitter {
     private Future<SignedChanges> signAndStore(SigningRequest request, boolean complete) {
         List<Submission> group = request.group();
         return store.write(session -> {
+                    attributor.requireAllowed(session, group, signer.clock().instant());
                     group.forEach(submission -> new ErasedDataCheck(session).check(submission, request.registration()));
-                    SignedChanges signed = request.companions().sign(session, signer, group, complete);
+                    SignedChanges signed = request.companions().sign(session, signer, attributor, group, complete);
                     request.inTransaction().accept(session, signed.last());
                     return signed;
                 })
                 .onSuccess(signed -> {
                     List<OutboxRecord> records = signed.requested();
                     for (int i = 0; i < group.size(); i++) {
-                        if (group.get(i).section() == Section.CONSENT) {
-                            // The signer may have added derived Consents.
+                        if (group.get(i).section() == Section.CONSENT || attributor.changes(group.get(i))) {
+                            // The signer may have added derived Consents or tags.
                             continue;
                         }
                         signer.self()

@@ -48,7 +48,7 @@ abstract class AdmissionTestBase extends CareNetworkTestBase {
                             .stream())
                     .toList();
             member(provider)
-                    .write(session -> new RemoteMatchRecorder(self(provider), session, card, now).record(found));
+                    .write(session -> new RemoteMatchRecorder(self(provider), session, query, now).record(found));
         });
     }
 

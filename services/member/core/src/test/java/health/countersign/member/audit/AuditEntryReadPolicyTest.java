@@ -31,6 +31,7 @@ class AuditEntryReadPolicyTest extends InMemoryConsortiumTestBase {
             Optional.empty(),
             Optional.of(Set.of("p")),
             CallerRole.GUARDIAN,
+            Optional.empty(),
             Instant.EPOCH);
 
     private final CardId card = CardId.random();

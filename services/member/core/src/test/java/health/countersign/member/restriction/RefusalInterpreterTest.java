@@ -150,7 +150,7 @@ provision:{type:'deny',actor:[@left]}
         JsonNode consent = consent("provision:{type:'deny',period:{end:'2026'},actor:[{reference:{identifier:"
                 + "{system:'%s',value:'father'}}}]}".formatted(GuardianConsent.SYSTEM));
 
-        assertThat(interpret(consent)).isEqualTo(new ConsentRefusal(List.of(), List.of("father"), false));
+        assertThat(interpret(consent)).isEqualTo(new ConsentRefusal(List.of(), List.of("father"), List.of(), false));
         assertThat(RefusalInterpreter.refusedGuardians(consent, Instant.parse("2027-01-01T00:00:00Z")))
                 .isEmpty();
     }

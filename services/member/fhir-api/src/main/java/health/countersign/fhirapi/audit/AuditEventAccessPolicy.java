@@ -37,6 +37,7 @@ public record AuditEventAccessPolicy(Caller caller, boolean forPatient) {
                                 caller.patient(),
                                 caller.guardianOf(),
                                 caller.role(),
+                                caller.site(),
                                 caller.requestTime())
                         .access(permission, AuditEventRenderer.TYPE);
         if (level == FhirPermissionExtent.NONE) {

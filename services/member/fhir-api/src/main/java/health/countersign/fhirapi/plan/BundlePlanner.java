@@ -56,7 +56,11 @@ public final class BundlePlanner {
         this.versions = new SourceVersionComparator(resources, plans);
         OrganizationId author = sender.caller().organization();
         this.matcher = new StoredResourceMatcher(
-                session, author, writable::includes, versions, new UnusedIdFinder(session, author, bundle.entries()));
+                session,
+                sender.caller().participant(),
+                writable::includes,
+                versions,
+                new UnusedIdFinder(session, author, bundle.entries()));
         ResourceToEntryConverter reader = new ResourceToEntryConverter(session, sender);
         this.identification = new EntryIdentityResolver(session, bundle, plans, reader, matcher);
         this.decisions = new EntryWriteDecider(resources, bundle, plans, reader, writable);

@@ -187,7 +187,7 @@ final class DeletionResolver {
             return true;
         }
         return versions.stream()
-                .filter(version -> version.author().equals(caller.organization()))
+                .filter(version -> version.writtenBy().equals(caller.participant()))
                 .map(Content::tree)
                 .anyMatch(version -> source.equals(Stamp.FHIR + Statement.systemOf(version))
                         || Stamp.of(version).map(Stamp::source).equals(Optional.of(source)));
@@ -196,7 +196,7 @@ final class DeletionResolver {
     /** A source that has replaced a resource by one with the same identifier deletes only the old address. */
     private boolean isStillKnownByFirstAddress(EntryPlanState entryPlan, CurrentResourceVersion stored) {
         List<Content> versions = resources.versions(stored);
-        return versions.getLast().author().equals(caller.organization())
+        return versions.getLast().writtenBy().equals(caller.participant())
                 && !EntryJoinPolicy.aliases(versions.getFirst().tree())
                         .containsKey(probe(entryPlan, versions.getLast().tree())
                                 .stamp()
@@ -206,7 +206,7 @@ final class DeletionResolver {
     /** A plain id counts only for the source that has used it. */
     private boolean hasJoined(CurrentResourceVersion stored, SourceResourceIdentity identity) {
         EntryVersions history = EntryVersions.committed(resources, stored);
-        return history.hasVersionBy(caller.organization())
+        return history.hasVersionBy(caller.participant())
                 && (identity.isGlobal()
                         || identity.address()
                                 .equals(EntryJoinPolicy.aliases(history.latest().tree())

@@ -203,7 +203,7 @@ final class EntryJoiner {
     private Optional<JsonNode> readIfJoinable(CurrentResourceVersion stored) {
         EntryVersions history = EntryVersions.committed(resources, stored);
         return Optional.of(history)
-                .filter(each -> each.hasVersionBy(caller.organization()))
+                .filter(each -> each.hasVersionBy(caller.participant()))
                 .filter(each -> !EntryJoinPolicy.isResult(stored.type()) || !each.hasGatewayStatement())
                 .map(each -> each.latest().tree());
     }

@@ -128,7 +128,7 @@ final class RepeatedExportMatcher {
                 .collect(Collectors.groupingBy(
                         each -> each.card, Collectors.mapping(EntryPlanState::tree, Collectors.toList())))
                 .forEach((card, received) ->
-                        indexes.put(card, new StoredContentIndex(resources, caller.organization(), card, received)));
+                        indexes.put(card, new StoredContentIndex(resources, caller.participant(), card, received)));
         Map<EntryPlanState, Integer> waiting = new HashMap<>();
         Map<EntryPlanState, List<EntryPlanState>> sources = new HashMap<>();
         Deque<EntryPlanState> ready = new ArrayDeque<>();

@@ -2,7 +2,7 @@ package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.chart.merge.SourceOrder;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.member.merge.EntryVersions;
 import health.countersign.member.merge.ServerAssignedFieldRemover;
 import health.countersign.rules.resource.FhirJsonCodec;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * Recognizes unchanged and outdated versions of the entries that are replaced as a whole, such as claims and the
  * providers of a directory. Source systems send them again every night.
  */
-record ResendDetector(EntryVersions stored, OrganizationId self) {
+record ResendDetector(EntryVersions stored, Participant self) {
 
     /** Returns whether a resource repeats this organization's last version, or is older than one of its versions. */
     boolean isResend(JsonNode resource) {
@@ -38,7 +38,7 @@ record ResendDetector(EntryVersions stored, OrganizationId self) {
 
     private List<Content> own() {
         return stored.versions().stream()
-                .filter(version -> version.author().equals(self))
+                .filter(version -> version.writtenBy().equals(self))
                 .toList();
     }
 

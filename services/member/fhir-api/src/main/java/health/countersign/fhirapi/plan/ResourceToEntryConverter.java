@@ -24,6 +24,7 @@ import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.GuardianRestrictionMark;
 import health.countersign.rules.resource.PermittingConsent;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
@@ -170,7 +171,7 @@ final class ResourceToEntryConverter {
         if (!meta.isObject() && keptLabel.isEmpty()) {
             return;
         }
-        ObjectNode remaining = Stamp.removeFrom(resource).path(META) instanceof ObjectNode sent
+        ObjectNode remaining = SiteTag.removeFrom(Stamp.removeFrom(resource)).path(META) instanceof ObjectNode sent
                 ? sent.deepCopy()
                 : JsonNodeFactory.instance.objectNode();
         keptLabel.ifPresent(code -> setLabel(remaining, code));

@@ -51,7 +51,7 @@ record SourceNames(BundleRequest request) {
     Statement statement(EntryPlanState entryPlan, JsonNode resource, String caller) {
         Optional<Stamp> gateway = gatewayStamp(entryPlan);
         return new Statement(
-                request.sender().caller().organization().value(),
+                request.sender().caller().participant().value(),
                 gateway.orElseGet(() -> fhirStamp(entryPlan, resource, caller)),
                 resource,
                 gateway.isPresent() ? Statement.Kind.MATCHED : kind(entryPlan),

@@ -3,7 +3,7 @@ package health.countersign.fhirapi.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhir.search.CardIndexKeyBuilder;
 import health.countersign.fhir.search.IndexedSearchValues;
 import health.countersign.fhir.search.SearchParamType;
@@ -41,7 +41,7 @@ final class StoredContentIndex {
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private final ResourceRepository resources;
-    private final OrganizationId self;
+    private final Participant self;
     private final CardId card;
     private final List<JsonNode> received;
     private final ReferencedResourceLookup links;
@@ -56,7 +56,7 @@ final class StoredContentIndex {
     private record Fingerprint(JsonNode content, Map<String, String> targets) {}
 
     /** @param received all resources that may be passed to {@link #take} */
-    StoredContentIndex(ResourceRepository resources, OrganizationId self, CardId card, List<JsonNode> received) {
+    StoredContentIndex(ResourceRepository resources, Participant self, CardId card, List<JsonNode> received) {
         this.received = received;
         this.resources = resources;
         this.self = self;
@@ -93,7 +93,7 @@ final class StoredContentIndex {
     /** Returns the last version that this organization wrote, which is unaffected by other members' corrections. */
     Optional<JsonNode> ownVersion(CurrentResourceVersion stored) {
         return resources.versions(stored).stream()
-                .filter(version -> version.author().equals(self))
+                .filter(version -> version.writtenBy().equals(self))
                 .findFirst()
                 .map(version -> FhirJsonCodec.read(version.body()));
     }

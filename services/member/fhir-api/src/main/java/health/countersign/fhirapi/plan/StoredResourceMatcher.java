@@ -2,7 +2,7 @@ package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhirapi.plan.BundleRequest.Entry;
 import health.countersign.member.merge.ServerAssignedFieldRemover;
 import health.countersign.platform.http.ProblemException;
@@ -33,7 +33,7 @@ final class StoredResourceMatcher {
 
     private final ResourceRepository resources;
     private final EntryTable entries;
-    private final OrganizationId self;
+    private final Participant self;
     private final Predicate<String> writable;
     private final SourceVersionComparator versions;
     private final UnusedIdFinder ids;
@@ -52,7 +52,7 @@ final class StoredResourceMatcher {
      */
     StoredResourceMatcher(
             SqlSession session,
-            OrganizationId self,
+            Participant self,
             Predicate<String> writable,
             SourceVersionComparator versions,
             UnusedIdFinder ids) {
@@ -97,7 +97,7 @@ final class StoredResourceMatcher {
     Optional<CurrentResourceVersion> findOwn(int index, Entry entry) {
         SourceResourceIdentity source = SourceResourceIdentity.of(entry);
         return source.isGlobal()
-                ? Stream.of(source.id(), source.alternativeId(self, 1))
+                ? Stream.of(source.id(), source.alternativeId(self.member(), 1))
                         .filter(id -> ids.mayBeUsed(index, id))
                         .flatMap(id -> resources.find(entry.type(), id).stream())
                         .filter(this::isOurs)
@@ -144,7 +144,7 @@ final class StoredResourceMatcher {
         return matches.test(resources.tree(stored))
                 || (source.isGlobal()
                         && resources.versions(stored).stream()
-                                .filter(version -> version.author().equals(self))
+                                .filter(version -> version.writtenBy().equals(self))
                                 .anyMatch(version -> matches.test(FhirJsonCodec.read(version.body()))));
     }
 
@@ -159,7 +159,7 @@ final class StoredResourceMatcher {
             boolean mayBeUsed = ids.mayBeUsed(entryPlan.index, card, id);
             Optional<CurrentResourceVersion> stored =
                     mayBeUsed ? resources.onCard(card, Optional.of(type), id) : Optional.empty();
-            String next = source.alternativeId(self, attempt);
+            String next = source.alternativeId(self.member(), attempt);
             if (other != null && versions.isVersion(source, entryPlan, other)) {
                 return new EntryLocation(id, stored, twin(other));
             }
@@ -235,7 +235,7 @@ final class StoredResourceMatcher {
     /** Returns whether this organization has written a version of a resource. */
     boolean isOurs(CurrentResourceVersion stored) {
         return resources.versions(stored).stream()
-                .anyMatch(version -> version.author().equals(self));
+                .anyMatch(version -> version.writtenBy().equals(self));
     }
 
     /**

@@ -6,7 +6,7 @@ import health.countersign.chart.merge.SourceOrder;
 import health.countersign.chart.merge.Stamp;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.member.merge.EntryVersions;
 import health.countersign.member.merge.ServerAssignedFieldRemover;
@@ -32,7 +32,7 @@ final class UpdatePlanner {
     private final ResourceRepository resources;
     private final EntryTable entries;
     private final Caller caller;
-    private final OrganizationId self;
+    private final Participant self;
     private final SourceNames sources;
     private final Map<CardId, Boolean> busyCards = new HashMap<>();
 
@@ -40,7 +40,7 @@ final class UpdatePlanner {
         this.resources = resources;
         this.entries = new EntryTable(resources.session());
         this.caller = request.sender().caller();
-        this.self = caller.organization();
+        this.self = caller.participant();
         this.sources = new SourceNames(request);
     }
 
@@ -96,7 +96,7 @@ final class UpdatePlanner {
         if (stored.isInDirectory() && !isOurs) {
             throw DirectorySubmissionGuard.notOwner();
         }
-        if (seen.isEmpty() && !versions.latest().author().equals(self)) {
+        if (seen.isEmpty() && !versions.latest().writtenBy().equals(self)) {
             throw precondition.versionRequired();
         }
         return Optional.of(decision.withBase(seen.map(precondition::requireCurrent)));

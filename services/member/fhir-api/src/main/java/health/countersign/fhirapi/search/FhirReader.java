@@ -112,7 +112,7 @@ public final class FhirReader {
     private RenderedResource renderStatement(CurrentResourceVersion resource, String name) {
         EntryVersions versions = new EntryVersions(resource.card(), allowedVersions(resource));
         JsonNode view = versions.asStatedBy(
-                access.caller().organization(), EntryVersions.stampedName(resource.card(), resource.type(), name));
+                access.caller().participant(), EntryVersions.stampedName(resource.card(), resource.type(), name));
         Content latest = versions.latest();
         RenderedResource rendered = renderer.render(
                 resource,

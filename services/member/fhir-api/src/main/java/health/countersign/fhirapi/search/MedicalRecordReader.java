@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhirapi.response.RenderedResource;
 import health.countersign.member.access.ResourceAccessPolicy;
+import health.countersign.member.profile.SiteDirectory;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.LinkedCardFinder;
@@ -106,7 +108,9 @@ public final class MedicalRecordReader {
     }
 
     /** Returns the display name of a current or former member. */
-    public String nameOf(OrganizationId member) {
-        return visibility.names().apply(member.value());
+    public String nameOf(Participant author) {
+        return new SiteDirectory(resources().session())
+                .orMember(visibility.names())
+                .apply(author.value());
     }
 }

@@ -54,12 +54,12 @@ public record DerivedIdempotencyKey(IdempotencyKeyTable.Key key, Validity validi
     }
 
     /**
-     * Returns the idempotency key for a conditional create. All callers in one organization get the same key if they
-     * send the same {@code If-None-Exist} search.
+     * Returns the idempotency key for a conditional create. All callers in one organization or site get the same key if
+     * they send the same {@code If-None-Exist} search.
      */
     static DerivedIdempotencyKey condition(ConditionalWriteQuery condition) {
-        String organization = condition.caller().organization().value();
-        return new DerivedIdempotencyKey(key(organization, "", "unless " + condition.search()), Validity.UNDECIDED);
+        String participant = condition.caller().participant().value();
+        return new DerivedIdempotencyKey(key(participant, "", "unless " + condition.search()), Validity.UNDECIDED);
     }
 
     /**

@@ -3,6 +3,7 @@ package health.countersign.fhirapi.write;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.person.CardRelativeReferenceRewriter;
@@ -15,10 +16,9 @@ import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
-import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds pairs of cards that certainly belong to the same patient, and builds the Patient entries that link them. */
@@ -26,7 +26,7 @@ final class DuplicateCardLinkBuilder {
     private static final String PATIENT = "Patient";
 
     private final EntryTable entries;
-    private final CardTable cards;
+    private final SiteCardTable sites;
     private final ResourceRepository resources;
     private final LinkedCardFinder joined;
     private final SubjectCardFinder patientCandidates;
@@ -34,7 +34,7 @@ final class DuplicateCardLinkBuilder {
 
     DuplicateCardLinkBuilder(SqlSession session, OrganizationId self) {
         this.entries = new EntryTable(session);
-        this.cards = new CardTable(session);
+        this.sites = new SiteCardTable(session);
         this.resources = new ResourceRepository(session);
         this.joined = new LinkedCardFinder(resources);
         this.patientCandidates = new SubjectCardFinder(resources);
@@ -95,7 +95,18 @@ final class DuplicateCardLinkBuilder {
 
     private boolean openedLaterCard(CardId one, CardId other) {
         CardId later = resources.oldest(List.of(one, other)).orElseThrow().equals(one) ? other : one;
-        return cards.opener(later).equals(Optional.of(self));
+        CardId earlier = later.equals(one) ? other : one;
+        // A site shares its cards with its host and with the host's other sites only through an admission.
+        boolean isOwnSites = sites.opener(earlier)
+                .flatMap(Participant::site)
+                .filter(site -> site.host().equals(self))
+                .isPresent();
+        return sites.opener(later)
+                .filter(opener -> opener.member().equals(self)
+                        && opener.site()
+                                .map(site -> sites.isAdmitted(site, earlier))
+                                .orElse(!isOwnSites))
+                .isPresent();
     }
 
     /**

@@ -146,7 +146,10 @@ public final class FhirWriter {
         WriteAuditor auditor = new WriteAuditor(sender.caller(), sender.purpose(), sender.originalSender(), clock);
         BiConsumer<SqlSession, OutboxRecord> inSameTransaction = (session, outboxRecord) -> {
             ChangeId change = outboxRecord.change();
-            precondition.accept(session, change);
+            session.asSite(sender.caller().site(), visible -> {
+                precondition.accept(visible, change);
+                return null;
+            });
             requestKeys.forEach((requestKey, note) ->
                     requestKey.acquire(session, new StoredResult("", change, note), done, clock.millis()));
             new AutoResubmissionTable(session).add(change, group.get(0).deadline());

@@ -34,7 +34,7 @@ public record MergeConflictCheck(PlannedBundle bundle) {
             RequestedResourceWrite write = bundle.write(index);
             String type = write.entry().type();
             String id = write.entry().id();
-            return entries.proposedBy(bundle.sender().caller().organization(), write.card(), type, id).stream()
+            return entries.proposedBy(bundle.sender().caller().participant(), write.card(), type, id).stream()
                     .filter(version -> !own.contains(version.change()))
                     .findFirst()
                     .or(() -> entries.current(write.card(), Optional.of(type), id))

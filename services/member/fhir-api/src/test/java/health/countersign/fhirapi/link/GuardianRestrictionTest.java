@@ -292,6 +292,7 @@ class GuardianRestrictionTest extends LinkedCardsFixture {
                         Optional.empty(),
                         id.map(Set::of),
                         CallerRole.GUARDIAN,
+                        Optional.empty(),
                         Instant.now())
                 : new Caller(organization, SCOPES, "ilse", id, Instant.now());
         return new Sender(

@@ -28,6 +28,9 @@ record ConsentRule(
 
     static final String GUARDIAN = "guardian:";
 
+    /** The prefix of a recipient that is a site. */
+    static final String SITE = "site:";
+
     /** Returns the recipients that this rule and its nested rules deny. A denial wins over an exception beside it. */
     Set<String> deniedAt(Instant time) {
         Set<String> denied = new HashSet<>();

@@ -192,7 +192,7 @@ final class ConsentRuleParser {
     private Set<String> deniedRecipients(JsonNode actors) {
         List<Optional<String>> named = items(actors).stream()
                 .filter(actor -> !hasAny(actor.path("role"), SOURCE_ROLES))
-                .map(this::recipient)
+                .map(this::deniedRecipient)
                 .toList();
         Set<String> denied = named.stream().flatMap(Optional::stream).collect(Collectors.toCollection(HashSet::new));
         if (named.isEmpty() || named.contains(Optional.empty()) || hasUnknownModifier) {
@@ -205,7 +205,7 @@ final class ConsentRuleParser {
         return denial.has(TYPE)
                 && coversWholeRecord(denial)
                 && items(terms.actors).stream()
-                        .allMatch(actor -> recipient(actor).isPresent())
+                        .allMatch(actor -> deniedRecipient(actor).isPresent())
                 && (items(terms.purposes).isEmpty() || codes(terms.purposes).containsAll(SHARING_PURPOSES));
     }
 
@@ -247,9 +247,21 @@ final class ConsentRuleParser {
         if (system.equals(GuardianConsent.SYSTEM)) {
             return Optional.of(ConsentRule.GUARDIAN + value);
         }
-        boolean isRecipient = !actor.has("role") || hasAny(actor.path("role"), RECIPIENT_ROLES);
         return Optional.of(value)
-                .filter(id -> isRecipient && MemberReferenceResolver.isMemberSystem(system) && members.contains(id));
+                .filter(id ->
+                        isRecipient(actor) && MemberReferenceResolver.isMemberSystem(system) && members.contains(id));
+    }
+
+    /** A site can be refused, but it cannot be an exception to a refusal that applies to its host. */
+    private Optional<String> deniedRecipient(JsonNode actor) {
+        return Site.identifiedBy(actor.at("/reference/identifier"))
+                .filter(_ -> isRecipient(actor))
+                .map(site -> ConsentRule.SITE + site)
+                .or(() -> recipient(actor));
+    }
+
+    private static boolean isRecipient(JsonNode actor) {
+        return !actor.has("role") || hasAny(actor.path("role"), RECIPIENT_ROLES);
     }
 
     private Set<String> allOrganizations() {

@@ -3,6 +3,7 @@ package health.countersign.rules.resource;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,7 +55,10 @@ public final class RefusalInterpreter {
         List<String> guardians = guardians(roots, now);
         boolean stricter = isMerged || rules.stream().anyMatch(ConsentRule::stricter);
         return new ConsentRefusal(
-                restrictions, guardians, stricter && !(restrictions.isEmpty() && guardians.isEmpty()));
+                restrictions,
+                guardians,
+                sites(roots, now),
+                stricter && !(restrictions.isEmpty() && guardians.isEmpty()));
     }
 
     /** Returns the token subjects of the guardians to whom a Consent denies the record at the given time. */
@@ -83,10 +87,36 @@ public final class RefusalInterpreter {
         return roots.stream().flatMap(root -> root.deniedAt(time).stream()).collect(Collectors.toSet());
     }
 
+    /** Returns the sites to which a Consent refuses the record at the given time. Only their hosts can enforce that. */
+    public static List<SiteId> refusedSites(JsonNode consent, Instant now) {
+        return sites(rules(consent, Set.of()), now);
+    }
+
+    /** Returns the sites that a Consent refuses in any period that has not ended by the given time. */
+    public static List<SiteId> sitesRefusedAfter(JsonNode consent, Instant time) {
+        return rules(consent, Set.of()).stream()
+                .flatMap(ConsentRule::flatten)
+                .filter(rule -> rule.denies() && rule.until().isAfter(time))
+                .flatMap(rule -> rule.recipients().stream())
+                .filter(recipient -> recipient.startsWith(ConsentRule.SITE))
+                .flatMap(site -> SiteId.parse(site.substring(ConsentRule.SITE.length())).stream())
+                .toList();
+    }
+
+    private static List<SiteId> sites(List<ConsentRule> roots, Instant now) {
+        return deniedOfKind(roots, now, ConsentRule.SITE).stream()
+                .flatMap(site -> SiteId.parse(site).stream())
+                .toList();
+    }
+
     private static List<String> guardians(List<ConsentRule> roots, Instant now) {
+        return deniedOfKind(roots, now, ConsentRule.GUARDIAN);
+    }
+
+    private static List<String> deniedOfKind(List<ConsentRule> roots, Instant now, String prefix) {
         return deniedAt(roots, now).stream()
-                .filter(recipient -> recipient.startsWith(ConsentRule.GUARDIAN))
-                .map(recipient -> recipient.substring(ConsentRule.GUARDIAN.length()))
+                .filter(recipient -> recipient.startsWith(prefix))
+                .map(recipient -> recipient.substring(prefix.length()))
                 .sorted()
                 .toList();
     }

@@ -228,6 +228,7 @@ record ConsortiumDriver(InMemoryConsortium consortium) {
                 Optional.empty(),
                 Optional.of(Set.of(patientId)),
                 CallerRole.GUARDIAN,
+                Optional.empty(),
                 Instant.now());
     }
 

@@ -118,7 +118,8 @@ public record AuditLogTable(SqlSession session) {
      * the store from appending at the same time.
      */
     public void add(List<AccessEvent> events) {
-        HashChainPosition position = last();
+        // The chain spans the entries of all sites.
+        HashChainPosition position = session.asSite(Optional.empty(), _ -> last());
         List<Object[]> rows = new ArrayList<>();
         for (AccessEvent accessEvent : events) {
             position = position.next(accessEvent.row());

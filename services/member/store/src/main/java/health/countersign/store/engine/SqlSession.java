@@ -2,6 +2,7 @@ package health.countersign.store.engine;
 
 import health.countersign.domain.BoundedMap;
 import health.countersign.domain.CardId;
+import health.countersign.domain.SiteId;
 import health.countersign.platform.operations.WorkCounter;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -40,6 +41,7 @@ public final class SqlSession implements AutoCloseable {
     private final StatementExecutor statements;
     private boolean writing;
     private ReadMeter meter = ReadMeter.NONE;
+    private Optional<SiteId> site = Optional.empty();
 
     public SqlSession(Connection connection) {
         this(connection, KeyCipher.NONE);
@@ -68,6 +70,38 @@ public final class SqlSession implements AutoCloseable {
 
     Connection connection() {
         return connection;
+    }
+
+    /** Returns the site to whose rows the queries are limited, or empty if they see all rows. */
+    public Optional<SiteId> site() {
+        return site;
+    }
+
+    /** Runs some work whose queries see only the rows of a site, or all rows if the site is empty. */
+    public <T> T asSite(Optional<SiteId> reader, Function<SqlSession, T> work) {
+        Optional<SiteId> before = site;
+        setSite(reader);
+        try {
+            return work.apply(this);
+        } finally {
+            setSite(before);
+        }
+    }
+
+    private void setSite(Optional<SiteId> next) {
+        if (!next.equals(site)) {
+            repeated.clear();
+            site = next;
+        }
+    }
+
+    private <T> T query(String sql, Object[] arguments, StatementExecutor.ResultReader<T> reader) {
+        meter.onQuery();
+        if (site.isEmpty()) {
+            return statements.query(sql, arguments, reader);
+        }
+        SiteRowFilter.FilteredQuery filtered = SiteRowFilter.apply(sql);
+        return statements.query(filtered.sql(), filtered.arguments(site.get(), arguments), reader);
     }
 
     /** Returns the meter of the current read. */
@@ -101,8 +135,7 @@ public final class SqlSession implements AutoCloseable {
 
     /** Returns all rows in the order of the query. */
     public <T> List<T> list(String sql, RowMapper<T> row, Object... arguments) {
-        meter.onQuery();
-        return statements.query(sql, arguments, rows -> {
+        return query(sql, arguments, rows -> {
             List<T> list = new ArrayList<>();
             while (rows.next()) {
                 list.add(row.read(rows));
@@ -180,9 +213,7 @@ public final class SqlSession implements AutoCloseable {
 
     /** Returns the first row, if any. */
     public <T> Optional<T> one(String sql, RowMapper<T> row, Object... arguments) {
-        meter.onQuery();
-        return statements.query(
-                sql, arguments, rows -> rows.next() ? Optional.ofNullable(row.read(rows)) : Optional.empty());
+        return query(sql, arguments, rows -> rows.next() ? Optional.ofNullable(row.read(rows)) : Optional.empty());
     }
 
     /**
@@ -192,7 +223,7 @@ public final class SqlSession implements AutoCloseable {
     @SuppressWarnings("unchecked") // the cast is safe: a given SQL query is always mapped to the same type
     public <T> Optional<T> oneCached(String sql, RowMapper<T> row, Object... arguments) {
         List<Object> cacheKey =
-                Stream.concat(Stream.of(sql), Stream.of(arguments)).toList();
+                Stream.concat(Stream.of(sql, site), Stream.of(arguments)).toList();
         T cached = (T) rowCache.get(cacheKey);
         if (cached == null) {
             cached = one(sql, row, arguments).orElse(null);

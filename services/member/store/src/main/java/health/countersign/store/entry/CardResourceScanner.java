@@ -31,7 +31,7 @@ public record CardResourceScanner(SqlSession session) {
         // Adding 0 keeps the database from choosing the index of arrival times, which spans all cards.
         return session.list(
                 SELECT + "WHERE r.card = ? AND r.type = ? AND r.changed + 0 >= ? AND r.id > ? ORDER BY r.id LIMIT ?",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 card.value(),
                 type,
                 since,

@@ -52,7 +52,7 @@ public record CardResourceStreams(SqlSession session) {
 
     private Stream<CurrentResourceVersion> stream(CardId card, long since, Optional<CurrentResourceVersion> start) {
         RowMapper<CurrentResourceVersion> mapper =
-                session.metered(card, ReadMeter.ALL_TYPES, CurrentResourceVersion::row);
+                session.metered(card, ReadMeter.ALL_TYPES, CurrentResourceVersion.rows(session));
         return KeysetStream.of(
                 BATCH_SIZE,
                 last -> session.list(
@@ -67,7 +67,7 @@ public record CardResourceStreams(SqlSession session) {
                 card,
                 ReadMeter.ALL_TYPES,
                 row -> new ResourceWithBody(
-                        CurrentResourceVersion.row(row), StoredBodyCodec.decode(row.getBytes("body"))));
+                        CurrentResourceVersion.rows(session).read(row), StoredBodyCodec.decode(row.getBytes("body"))));
         return KeysetStream.of(
                 BODY_BATCH_SIZE,
                 last -> session.list(
@@ -85,7 +85,7 @@ public record CardResourceStreams(SqlSession session) {
 
     /** Returns a card's resources of one type, ordered by version. */
     public Stream<CurrentResourceVersion> ofType(CardId card, String type) {
-        RowMapper<CurrentResourceVersion> mapper = session.metered(card, type, CurrentResourceVersion::row);
+        RowMapper<CurrentResourceVersion> mapper = session.metered(card, type, CurrentResourceVersion.rows(session));
         return KeysetStream.of(BATCH_SIZE, last -> {
             Version after = last.map(CurrentResourceVersion::version).orElse(FIRST);
             return session.list(
@@ -103,7 +103,11 @@ public record CardResourceStreams(SqlSession session) {
     /** Returns the resources that have a key in one of the ranges of a card's index for a type, without duplicates. */
     public Stream<CurrentResourceVersion> inRanges(CardId card, String type, List<Range> ranges) {
         RowMapper<KeyedResource> mapper = session.metered(
-                card, type, row -> new KeyedResource(row.getString("key"), CurrentResourceVersion.row(row)));
+                card,
+                type,
+                row -> new KeyedResource(
+                        row.getString("key"),
+                        CurrentResourceVersion.rows(session).read(row)));
         Set<Version> seen = new HashSet<>();
         return ranges.stream()
                 .flatMap(range -> inRange(range, mapper))
@@ -130,13 +134,24 @@ public record CardResourceStreams(SqlSession session) {
     /** Returns the resources of a type that have the given distinct FHIR ids, in any order. */
     public Stream<CurrentResourceVersion> named(String type, Stream<String> names) {
         return names.gather(Gatherers.windowFixed(BATCH_SIZE))
-                .flatMap(
-                        batch -> session
-                                .listIn(
-                                        SELECT + " FROM resources r WHERE r.name IN (%s)",
-                                        CurrentResourceVersion::row,
-                                        batch)
-                                .stream())
+                .flatMap(batch -> {
+                    List<CurrentResourceVersion> found = session.listIn(
+                            SELECT + " FROM resources r WHERE r.name IN (%s)",
+                            CurrentResourceVersion.rows(session),
+                            batch.stream()
+                                    .map(name -> SiteEntryNames.stored(session.site(), name))
+                                    .toList());
+                    // Across sites, entries have their global id.
+                    Set<String> remaining = new HashSet<>(batch);
+                    found.stream()
+                            .filter(each -> each.type().equals(type))
+                            .forEach(each -> remaining.remove(each.name()));
+                    List<CurrentResourceVersion> others = session.listIn(
+                            SELECT + " FROM resources r WHERE r.everywhere IN (%s)",
+                            CurrentResourceVersion.rows(session),
+                            List.copyOf(remaining));
+                    return Stream.concat(found.stream(), others.stream());
+                })
                 .filter(resource -> resource.type().equals(type));
     }
 }

@@ -2,6 +2,7 @@ package health.countersign.store.entry;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.store.engine.SqlSession;
 
 /** Answers questions about all committed versions of a card's entries, including the versions that were replaced. */
@@ -12,6 +13,11 @@ public record CommittedEntryFinder(SqlSession session) {
     /** Returns whether an organization has written any entry of a card. */
     public boolean hasAuthor(CardId card, OrganizationId author) {
         return session.exists(SELECT + "WHERE p.card = ? AND p.author = ? LIMIT 1", card.value(), author.value());
+    }
+
+    /** Returns whether a site has written an entry on a card. */
+    public boolean hasAuthor(CardId card, SiteId author) {
+        return session.exists(SELECT + "WHERE p.card = ? AND p.site = ? LIMIT 1", card.value(), author.value());
     }
 
     /** Returns whether any version of an entry has been committed. */

@@ -5,8 +5,7 @@ import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.IndexedSearchValues;
 import health.countersign.fhir.search.SearchParameter;
 import health.countersign.rules.resource.DirectoryContentPolicy;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import health.countersign.store.engine.SqlSession;
 
 /**
  * The current version of an entry as a FHIR resource.
@@ -18,7 +17,7 @@ import java.sql.SQLException;
  */
 public record CurrentResourceVersion(
         Version version, String type, String name, CardId card, String id, long changed, IndexedSearchValues search) {
-    /** The columns that {@link #row} reads, from the table {@code resources} with the alias {@code r}. */
+    /** The columns that {@link #rows} reads, from the table {@code resources} with the alias {@code r}. */
     public static final String COLUMNS = "r.ord, r.place, r.type, r.name, r.card, r.id, r.changed, r.search";
 
     /**
@@ -72,15 +71,21 @@ public record CurrentResourceVersion(
         return parameter.isCommon() ? IndexedSearchValues.ofMetadata(name, changed) : search;
     }
 
-    /** Reads a row that starts with {@link #COLUMNS}. */
-    public static CurrentResourceVersion row(ResultSet row) throws SQLException {
-        return new CurrentResourceVersion(
-                new Version(row.getLong(1), row.getInt(2)),
-                row.getString(3),
-                row.getString(4),
-                new CardId(row.getString(5)),
-                row.getString(6),
-                row.getLong(7),
-                new IndexedSearchValues(row.getString(8)));
+    /** Returns the mapper for rows that start with {@link #COLUMNS}. The FHIR ids depend on the session's site. */
+    public static SqlSession.RowMapper<CurrentResourceVersion> rows(SqlSession session) {
+        return row -> {
+            String type = row.getString(3);
+            CardId card = new CardId(row.getString(5));
+            String id = row.getString(6);
+            return new CurrentResourceVersion(
+                    new Version(row.getLong(1), row.getInt(2)),
+                    type,
+                    SiteEntryNames.shown(session.site(), row.getString(4))
+                            .orElseGet(() -> FhirIdAndSearchIndex.globalId(card, type, id)),
+                    card,
+                    id,
+                    row.getLong(7),
+                    new IndexedSearchValues(row.getString(8)));
+        };
     }
 }

@@ -51,7 +51,7 @@ public record DirectoryRepository(ResourceRepository resources) {
                 .session()
                 .list(
                         ResourceRepository.BY_KEY + " AND r.card BETWEEN ? AND ? ORDER BY r.id",
-                        CurrentResourceVersion::row,
+                        CurrentResourceVersion.rows(resources.session()),
                         GlobalIndexKeyBuilder.ofIdentifier(type, identifier.system(), identifier.value()),
                         FIRST_CARD,
                         LAST_CARD)

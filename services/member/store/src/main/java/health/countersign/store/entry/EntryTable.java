@@ -5,12 +5,15 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.RedactedContent;
 import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ProposalState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -70,6 +73,7 @@ public record EntryTable(SqlSession session) {
         Header header = proposal.header();
         add(proposal.id(), header.card(), header.section(), content.entries(), bodies);
         new AttachmentTable(session).add(proposal, byPosition(content.entries()));
+        recordSite(proposal, content.entries());
     }
 
     /**
@@ -92,6 +96,15 @@ public record EntryTable(SqlSession session) {
         List<Bytes> bodies = StoredBodyCodec.encode(List.copyOf(entries.values()), true);
         add(proposal.id(), header.card(), header.section(), entries, bodies);
         new AttachmentTable(session).add(proposal, entries);
+        recordSite(proposal, entries.values());
+    }
+
+    private void recordSite(Proposal proposal, Collection<Content.Entry> entries) {
+        entries.stream()
+                .findFirst()
+                .flatMap(first -> SiteTag.authorOf(proposal.header().author(), first.body())
+                        .site())
+                .ifPresent(site -> new SiteCardTable(session).onProposed(proposal, site));
     }
 
     private static NavigableMap<Integer, Content.Entry> byPosition(List<Content.Entry> entries) {
@@ -310,27 +323,29 @@ public record EntryTable(SqlSession session) {
      * Returns the given author's latest uncommitted version of an entry. Versions in expired changes are included;
      * versions in rejected changes are not.
      */
-    public Optional<EntryVersion> undecided(CardId card, String type, String id, OrganizationId author) {
+    public Optional<EntryVersion> undecided(CardId card, String type, String id, Participant author) {
         return session.one(
-                SELECT + " WHERE e.card = ? AND e.id = ? AND e.type = ? AND p.author = ?"
+                SELECT + " WHERE e.card = ? AND e.id = ? AND e.type = ? AND p.author = ? AND p.site = ?"
                         + " AND p.state IN ('submitted', 'pending', 'endorsed', 'expired') ORDER BY e.ord DESC LIMIT 1",
                 EntryTable::row,
                 card.value(),
                 id,
                 type,
-                author.value());
+                author.member().value(),
+                SiteCardTable.column(author.site()));
     }
 
     /** Returns the versions of an entry that an author has proposed and that may still be committed, newest first. */
-    public List<EntryVersion> proposedBy(OrganizationId author, CardId card, String type, String id) {
+    public List<EntryVersion> proposedBy(Participant author, CardId card, String type, String id) {
         return session.list(
-                SELECT + " WHERE e.card = ? AND e.id = ? AND e.type = ? AND p.author = ?"
+                SELECT + " WHERE e.card = ? AND e.id = ? AND e.type = ? AND p.author = ? AND p.site = ?"
                         + " AND p.state IN ('submitted', 'pending', 'endorsed') ORDER BY e.ord DESC",
                 EntryTable::row,
                 card.value(),
                 id,
                 type,
-                author.value());
+                author.member().value(),
+                SiteCardTable.column(author.site()));
     }
 
     /** Returns whether a card has any undecided proposal. */

@@ -8,6 +8,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Digest;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.StoredBodyCodec;
@@ -65,7 +66,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
      *
      * @param own whether this organization wrote the change
      */
-    private record Origin(CardId card, long ord, long height, boolean own) {}
+    private record Origin(CardId card, long ord, long height, boolean own, Optional<SiteId> site) {}
 
     /** Indexes an entry that has just become the current version. */
     public void put(CardId card, EntryVersion entry) {
@@ -90,13 +91,14 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
             IntFunction<SearchIndexEntry> indexer,
             boolean justCommitted) {
         Origin origin = session.one(
-                        "SELECT p.ord, c.height, p.author FROM changes c JOIN proposals p ON p.change_id = c.change_id"
-                                + " WHERE c.change_id = ?",
+                        "SELECT p.ord, c.height, p.author, p.site FROM changes c"
+                                + " JOIN proposals p ON p.change_id = c.change_id WHERE c.change_id = ?",
                         row -> new Origin(
                                 card,
                                 row.getLong(1),
                                 row.getLong(2),
-                                row.getString(3).equals(self.value())),
+                                row.getString(3).equals(self.value()),
+                                SiteId.parse(row.getString(4))),
                         change.hex())
                 .orElseThrow();
         Map<EntryKey, SearchIndexEntry> index = new LinkedHashMap<>();
@@ -213,7 +215,8 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
      * organization's ids, so the entry gets its global id instead.
      */
     private static NameOwner preferredName(Origin origin, EntryKey entry, SearchIndexEntry indexed) {
-        String name = origin.own() || FhirReference.isUuid(entry.id()) ? entry.id() : indexed.globalId();
+        String foreign = FhirReference.isUuid(entry.id()) ? entry.id() : indexed.globalId();
+        String name = origin.own() ? SiteEntryNames.stored(origin.site(), entry.id()) : foreign;
         return new NameOwner(name, origin.card(), entry.id(), origin.height());
     }
 
@@ -301,7 +304,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
     public boolean upgradeRows() {
         List<CurrentResourceVersion> batch = session.list(
                 "SELECT " + CurrentResourceVersion.COLUMNS + " FROM resources r WHERE r.edition = 0 LIMIT ?",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 BATCH_SIZE);
         ResourceRepository resources = new ResourceRepository(session);
         List<Object[]> keys = new ArrayList<>();

@@ -28,7 +28,7 @@ public record ImportGapTable(SqlSession session) {
         return session.list(
                 "SELECT id, origin, type, title, confidential FROM import_gaps WHERE " + condition,
                 row -> new ImportGap(
-                        new Digest(row.getString(1)),
+                        new Digest(row.getString(1).substring(row.getString(1).indexOf(' ') + 1)),
                         new Digest(row.getString(2)),
                         row.getString(3),
                         row.getString(4),
@@ -51,7 +51,7 @@ public record ImportGapTable(SqlSession session) {
                 gaps.stream()
                         .map(gap -> new Object[] {
                             card.value(),
-                            gap.id().hex(),
+                            storedId(gap.id()),
                             gap.origin().hex(),
                             gap.type(),
                             gap.title(),
@@ -64,18 +64,18 @@ public record ImportGapTable(SqlSession session) {
     /** Hides gaps of a card, and records the user who decided that. Unknown ids are ignored. */
     public void dismiss(CardId card, List<Digest> ids, String user) {
         session.updateEach(
-                "UPDATE import_gaps SET dismissed_by = ? WHERE card = ? AND id = ? AND dismissed_by IS NULL",
+                "UPDATE import_gaps SET dismissed_by = ? WHERE card = ? AND id LIKE ? AND dismissed_by IS NULL",
                 ids.stream()
-                        .map(id -> new Object[] {user, card.value(), id.hex()})
+                        .map(id -> new Object[] {user, card.value(), idPattern(id)})
                         .toList());
     }
 
     /** Removes gaps of a card, because their entries have been stored. */
     public void remove(CardId card, List<ImportGap> gaps) {
         session.updateEach(
-                "DELETE FROM import_gaps WHERE card = ? AND id = ?",
+                "DELETE FROM import_gaps WHERE card = ? AND id LIKE ?",
                 gaps.stream()
-                        .map(gap -> new Object[] {card.value(), gap.id().hex()})
+                        .map(gap -> new Object[] {card.value(), idPattern(gap.id())})
                         .toList());
     }
 
@@ -112,5 +112,15 @@ public record ImportGapTable(SqlSession session) {
     private long lastSeq(CardId card) {
         return session.one("SELECT MAX(seq) FROM changes WHERE card = ?", row -> row.getLong(1), card.value())
                 .orElseThrow();
+    }
+
+    /** The stored id of a site's gap starts with the site, so that two sites can have the same gap on a card. */
+    private String storedId(Digest id) {
+        return session.site().map(site -> site + " ").orElse("") + id.hex();
+    }
+
+    /** A site changes only its own gaps, and the member those of all sites. */
+    private String idPattern(Digest id) {
+        return session.site().isPresent() ? storedId(id) : "%" + id.hex();
     }
 }

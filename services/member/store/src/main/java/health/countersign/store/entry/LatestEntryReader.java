@@ -89,7 +89,7 @@ public record LatestEntryReader(SqlSession session, CardId card) {
         List<String> ids = new ArrayList<>();
         for (CurrentResourceVersion resource : session.listIn(
                 "SELECT " + CurrentResourceVersion.COLUMNS + " FROM resources r WHERE r.everywhere IN (%s)",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 List.copyOf(globalIds))) {
             unknown.remove(FhirIdAndSearchIndex.globalId(resource.card(), resource.type(), resource.id()));
             if (resource.card().equals(card)) {

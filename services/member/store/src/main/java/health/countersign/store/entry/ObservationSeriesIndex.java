@@ -45,8 +45,8 @@ public final class ObservationSeriesIndex {
      * @param content decompresses the body, which most rows of a page never need
      */
     public record Row(CurrentResourceVersion entry, String key, Supplier<Content> content) {
-        private static Row of(ResultSet row) throws SQLException {
-            CurrentResourceVersion entry = CurrentResourceVersion.row(row);
+        private static Row of(SqlSession session, ResultSet row) throws SQLException {
+            CurrentResourceVersion entry = CurrentResourceVersion.rows(session).read(row);
             ChangeId change = new ChangeId(row.getString(10));
             OrganizationId author = new OrganizationId(row.getString(11));
             byte[] body = row.getBytes(12);
@@ -113,7 +113,7 @@ public final class ObservationSeriesIndex {
     }
 
     private SqlSession.RowMapper<Row> mapperOf(CardId card) {
-        return mappers.computeIfAbsent(card, any -> session.metered(card, "Observation", Row::of));
+        return mappers.computeIfAbsent(card, any -> session.metered(card, "Observation", row -> Row.of(session, row)));
     }
 
     /**
@@ -122,7 +122,7 @@ public final class ObservationSeriesIndex {
      * @return whether more Observations may remain to be indexed
      */
     boolean catchUp() {
-        List<Row> batch = session.list(SELECT + UNINDEXED + " LIMIT ?", Row::of, BATCH_SIZE);
+        List<Row> batch = session.list(SELECT + UNINDEXED + " LIMIT ?", row -> Row.of(session, row), BATCH_SIZE);
         session.updateEach(
                 "UPDATE resources SET series = ? WHERE ord = ? AND place = ?",
                 batch.stream()

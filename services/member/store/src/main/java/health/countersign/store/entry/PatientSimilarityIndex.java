@@ -111,10 +111,12 @@ public record PatientSimilarityIndex(SqlSession session) {
                 .flatMap(Optional::stream);
     }
 
-    private static Optional<Hit> hit(NormalizedPatientProfile wanted, ResultSet row) throws SQLException {
+    private Optional<Hit> hit(NormalizedPatientProfile wanted, ResultSet row) throws SQLException {
         Optional<PatientSimilarity> match = PatientSimilarityScorer.match(
                 wanted, FhirIdAndSearchIndex.read(StoredBodyCodec.decode(row.getBytes("body"))));
-        return match.isEmpty() ? Optional.empty() : Optional.of(new Hit(CurrentResourceVersion.row(row), match.get()));
+        return match.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Hit(CurrentResourceVersion.rows(session).read(row), match.get()));
     }
 
     /**
@@ -165,7 +167,7 @@ public record PatientSimilarityIndex(SqlSession session) {
                 "SELECT " + CurrentResourceVersion.COLUMNS
                         + " FROM resources r WHERE r.type = 'Patient' AND r.match_indexed = 0"
                         + " ORDER BY r.ord, r.place LIMIT ?",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 BATCH_SIZE + 1);
         batch.stream().limit(BATCH_SIZE).forEach(this::add);
         if (batch.size() > BATCH_SIZE) {

@@ -32,7 +32,7 @@ public record ResourceKeyLookup(SqlSession session) {
     public List<CurrentResourceVersion> withAlias(String type, String address) {
         return session.list(
                 ResourceRepository.BY_KEY + " LIMIT ?",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 aliasKey(type, address),
                 MAX_PER_ALIAS);
     }
@@ -52,7 +52,9 @@ public record ResourceKeyLookup(SqlSession session) {
                         "SELECT " + CurrentResourceVersion.COLUMNS + ", k.key FROM resource_keys k"
                                 + " CROSS JOIN resources r WHERE r.ord = k.ord AND r.place = k.place"
                                 + " AND r.card || '' = ? AND k.key IN (%s)",
-                        row -> Map.entry(row.getString("key"), CurrentResourceVersion.row(row)),
+                        row -> Map.entry(
+                                row.getString("key"),
+                                CurrentResourceVersion.rows(session).read(row)),
                         List.copyOf(keys),
                         card.value())
                 .stream()
@@ -75,7 +77,7 @@ public record ResourceKeyLookup(SqlSession session) {
                 .list(
                         "SELECT " + CurrentResourceVersion.COLUMNS + " FROM resources r WHERE r.type = ? AND r.id IN (?"
                                 + ", ?".repeat(length - 1) + ")",
-                        CurrentResourceVersion::row,
+                        CurrentResourceVersion.rows(session),
                         Stream.concat(Stream.of(type), padded).toArray())
                 .stream()
                 .collect(Collectors.groupingBy(CurrentResourceVersion::id));

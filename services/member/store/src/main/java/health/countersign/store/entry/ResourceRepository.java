@@ -6,10 +6,12 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhir.search.Criterion;
 import health.countersign.fhir.search.GlobalIndexKeyBuilder;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
@@ -18,6 +20,7 @@ import health.countersign.store.ledger.PartialCardTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,15 +43,28 @@ public record ResourceRepository(SqlSession session) {
         public JsonNode tree() {
             return FhirJsonCodec.readExact(body.array());
         }
+
+        /** Returns the site for which the author has signed this version, or else the author. */
+        public Participant writtenBy() {
+            return SiteTag.authorOf(author, body);
+        }
     }
 
     /** Finds an entry by its local FHIR id or by its global id (the id that is the same at every organization). */
     public Optional<CurrentResourceVersion> find(String type, String name) {
-        return session.one(SELECT + "WHERE r.type = ? AND r.name = ?", CurrentResourceVersion::row, type, name)
+        return SiteEntryNames.candidates(session.site(), name).stream()
+                .flatMap(stored -> session
+                        .one(
+                                SELECT + "WHERE r.type = ? AND r.name = ?",
+                                CurrentResourceVersion.rows(session),
+                                type,
+                                stored)
+                        .stream())
+                .findFirst()
                 .or(() -> FhirReference.isGlobalId(name)
                         ? session.one(
                                 SELECT + "WHERE r.type = ? AND r.everywhere = ?",
-                                CurrentResourceVersion::row,
+                                CurrentResourceVersion.rows(session),
                                 type,
                                 name)
                         : Optional.empty());
@@ -57,8 +73,12 @@ public record ResourceRepository(SqlSession session) {
     /** Returns those of the UUIDs that are not the FHIR id of any entry. */
     public Set<String> unusedNames(Collection<String> uuids) {
         Set<String> unused = new HashSet<>(uuids);
-        session.listIn("SELECT name FROM resources WHERE name IN (%s)", row -> row.getString(1), List.copyOf(unused))
-                .forEach(unused::remove);
+        Map<String, String> ids = new HashMap<>();
+        unused.forEach(id -> SiteEntryNames.candidates(session.site(), id).forEach(stored -> ids.put(stored, id)));
+        session.listIn(
+                        "SELECT name FROM resources WHERE name IN (%s)",
+                        row -> row.getString(1), List.copyOf(ids.keySet()))
+                .forEach(stored -> unused.remove(ids.get(stored)));
         return unused;
     }
 
@@ -66,7 +86,7 @@ public record ResourceRepository(SqlSession session) {
     public Optional<CurrentResourceVersion> current(Version version) {
         return session.one(
                 SELECT + "WHERE r.ord = ? AND r.place = ?",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 version.ord(),
                 version.place());
     }
@@ -106,7 +126,7 @@ public record ResourceRepository(SqlSession session) {
     public List<CurrentResourceVersion> findReferrers(CurrentResourceVersion target, String type, int limit) {
         return session.list(
                 BY_KEY + " AND r.type = ? LIMIT ?",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 GlobalIndexKeyBuilder.crossCard(target.globalReference()),
                 type,
                 limit);
@@ -117,10 +137,13 @@ public record ResourceRepository(SqlSession session) {
      * global id that all organizations share. Global ids are searched only if no FHIR id matches.
      */
     public List<CurrentResourceVersion> findByName(String name) {
-        List<CurrentResourceVersion> local =
-                session.list(SELECT + "WHERE r.name = ? ORDER BY r.type", CurrentResourceVersion::row, name);
+        List<CurrentResourceVersion> local = session.listIn(
+                SELECT + "WHERE r.name IN (%s) ORDER BY r.type",
+                CurrentResourceVersion.rows(session),
+                SiteEntryNames.candidates(session.site(), name));
         return local.isEmpty() && FhirReference.isGlobalId(name)
-                ? session.list(SELECT + "WHERE r.everywhere = ? ORDER BY r.type", CurrentResourceVersion::row, name)
+                ? session.list(
+                        SELECT + "WHERE r.everywhere = ? ORDER BY r.type", CurrentResourceVersion.rows(session), name)
                 : local;
     }
 
@@ -129,7 +152,7 @@ public record ResourceRepository(SqlSession session) {
         return session
                 .list(
                         SELECT + "WHERE r.card = ? AND r.id = ? ORDER BY r.type",
-                        CurrentResourceVersion::row,
+                        CurrentResourceVersion.rows(session),
                         card.value(),
                         id)
                 .stream()
@@ -141,7 +164,7 @@ public record ResourceRepository(SqlSession session) {
     public List<CurrentResourceVersion> patientsNotCompared(int limit) {
         return session.list(
                 SELECT + "WHERE r.type = 'Patient' AND r.compared = 0 ORDER BY r.ord, r.place LIMIT ?",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 limit);
     }
 
@@ -152,7 +175,7 @@ public record ResourceRepository(SqlSession session) {
     public List<CurrentResourceVersion> consentsNotCompared(int limit) {
         return session.list(
                 SELECT + "WHERE r.type = 'Consent' AND r.compared = 0 ORDER BY r.ord, r.place LIMIT ?",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 limit);
     }
 
@@ -203,7 +226,7 @@ public record ResourceRepository(SqlSession session) {
     public List<CurrentResourceVersion> ofCard(CardId card, String type) {
         return session.listByKey(
                 SELECT + "WHERE r.card = ? AND r.type = ?",
-                session.metered(card, type, CurrentResourceVersion::row),
+                session.metered(card, type, CurrentResourceVersion.rows(session)),
                 card.value(),
                 type);
     }
@@ -235,7 +258,7 @@ public record ResourceRepository(SqlSession session) {
         return session.list(
                 SELECT + "WHERE r.card = ? AND r.type = ? AND (r.ord, r.place) > (?, ?)"
                         + " ORDER BY r.ord, r.place LIMIT ?",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 card.value(),
                 type,
                 after.ord(),
@@ -264,7 +287,7 @@ public record ResourceRepository(SqlSession session) {
         return session.list(
                 "SELECT " + CurrentResourceVersion.COLUMNS + " "
                         + sql.formatted(descending ? "<" : ">", descending ? " DESC" : ""),
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 descending ? range.start() : startKey,
                 descending ? startKey : range.end(),
                 startKey,
@@ -284,7 +307,7 @@ public record ResourceRepository(SqlSession session) {
             session.list(
                             SELECT + "JOIN resource_keys k ON k.ord = r.ord AND k.place = r.place"
                                     + " WHERE k.key >= ? AND k.key < ? LIMIT ?",
-                            CurrentResourceVersion::row,
+                            CurrentResourceVersion.rows(session),
                             range.start(),
                             range.end(),
                             limit)
@@ -316,7 +339,7 @@ public record ResourceRepository(SqlSession session) {
                 + " ORDER BY r.changed%s, r.ord%s, r.place%s LIMIT ?";
         return session.list(
                 SELECT + sql.formatted(operator, order, order, order),
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 type,
                 cursor[0],
                 cursor[1],
@@ -402,7 +425,7 @@ public record ResourceRepository(SqlSession session) {
         return session.list(
                 SELECT + "JOIN entries e ON e.card = r.card AND e.id = r.id AND e.type = r.type"
                         + " JOIN proposals p ON p.ord = e.ord WHERE p.change_id = ? ORDER BY e.place",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 change.hex());
     }
 

@@ -4,6 +4,8 @@ import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
+import health.countersign.domain.SiteId;
 import health.countersign.store.content.StoredBodyCodec;
 import health.countersign.store.engine.SqlSession;
 import java.sql.ResultSet;
@@ -22,12 +24,12 @@ public record RevisedEntryFinder(SqlSession session) {
             + " AND c.change_id = p.change_id";
 
     /** A committed version of an entry, and the member that signed it. */
-    public record SignedVersion(String type, String id, ChangeId change, OrganizationId author) {}
+    public record SignedVersion(String type, String id, ChangeId change, Participant author) {}
 
     /** Returns the committed versions of the entries with the given distinct ids, in the order of the ledger. */
     public List<SignedVersion> versions(CardId card, List<String> ids) {
         return session.listIn(
-                "SELECT e.type, e.id, p.change_id, p.author" + FROM + " ORDER BY c.seq, c.place",
+                "SELECT e.type, e.id, p.change_id, p.author, p.site" + FROM + " ORDER BY c.seq, c.place",
                 RevisedEntryFinder::row,
                 ids,
                 card.value());
@@ -37,8 +39,8 @@ public record RevisedEntryFinder(SqlSession session) {
     public Map<SignedVersion, Bytes> bodies(CardId card, List<String> ids) {
         return session
                 .listIn(
-                        "SELECT e.type, e.id, p.change_id, p.author, e.body" + FROM,
-                        row -> Map.entry(row(row), StoredBodyCodec.decode(row.getBytes(5))),
+                        "SELECT e.type, e.id, p.change_id, p.author, p.site, e.body" + FROM,
+                        row -> Map.entry(row(row), StoredBodyCodec.decode(row.getBytes(6))),
                         ids,
                         card.value())
                 .stream()
@@ -50,6 +52,6 @@ public record RevisedEntryFinder(SqlSession session) {
                 row.getString(1),
                 row.getString(2),
                 new ChangeId(row.getString(3)),
-                new OrganizationId(row.getString(4)));
+                new Participant(new OrganizationId(row.getString(4)), SiteId.parse(row.getString(5))));
     }
 }

@@ -28,7 +28,8 @@ public record WrittenEntryFinder(SqlSession session) {
     public List<WrittenEntry> of(ChangeId change) {
         return session.listByKey(
                 QUERY,
-                row -> new WrittenEntry(CurrentResourceVersion.row(row), row.getLong(9), row.getBoolean(10)),
+                row -> new WrittenEntry(
+                        CurrentResourceVersion.rows(session).read(row), row.getLong(9), row.getBoolean(10)),
                 change.hex());
     }
 }

@@ -66,6 +66,9 @@ public record CardTable(SqlSession session) {
                 opening.header().card().value(),
                 opening.id().hex(),
                 JsonColumnCodec.bytes(opening.header().parties()));
+        if (opening.header().card().isDirectory()) {
+            new SiteCardTable(session).addDirectory(opening.header().card());
+        }
     }
 
     /** Replaces the parties of a card. */

@@ -2,6 +2,7 @@ package health.countersign.store.ledger;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.proposal.RestrictionTable;
 import java.time.Instant;
@@ -47,6 +48,7 @@ public record LockedCardFinder(SqlSession session, OrganizationId self, Instant 
                                 stored.terms().isInEffect(now) && stored.terms().appliesTo(self))
                         .map(LockedCardFinder::cause)
                         .min(Comparator.naturalOrder())
+                        .or(() -> session.site().flatMap(site -> ofSite(site, card)))
                         .or(() -> Optional.of(Cause.EMERGENCY_ENDED).filter(cause -> hasEndedEmergency(card)))
                         .or(() -> Optional.of(Cause.ADMISSION_REVOKED)
                                 .filter(_ -> new RevokedAdmissionTable(session).isRevoked(card)));
@@ -58,9 +60,24 @@ public record LockedCardFinder(SqlSession session, OrganizationId self, Instant 
                 .applyingTo(self, now).stream().map(RestrictionTable.StoredRestriction::card);
         Stream<CardId> expired = new PartialCardTable(session)
                 .cards(PartialCardTable.Cause.READER_ONLY).stream().filter(this::hasEndedEmergency);
-        return Stream.of(restricted, expired, new RevokedAdmissionTable(session).all())
+        Stream<CardId> ofSite = session.site().stream()
+                .flatMap(site -> Stream.concat(
+                        new SiteCardTable(session).revoked(site).stream(),
+                        new SiteExclusionFinder(session, now).cardsExcluding(site)));
+        return Stream.of(restricted, expired, new RevokedAdmissionTable(session).all(), ofSite)
                 .flatMap(cards -> cards)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns why a card is locked for a site, although it may not be locked for the site's host. */
+    public Optional<Cause> ofSite(SiteId site, CardId card) {
+        if (new SiteExclusionFinder(session, now).excludes(card, site)) {
+            return Optional.of(Cause.EXCLUDED);
+        }
+        return new SiteCardTable(session)
+                .find(site, card)
+                .filter(row -> !row.active())
+                .map(_ -> Cause.ADMISSION_REVOKED);
     }
 
     private boolean hasEndedEmergency(CardId card) {

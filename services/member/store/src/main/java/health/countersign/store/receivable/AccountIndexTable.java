@@ -57,7 +57,7 @@ public record AccountIndexTable(SqlSession session, CardId card) {
                 "SELECT " + CurrentResourceVersion.COLUMNS + " FROM account_keys k CROSS JOIN entries e"
                         + " CROSS JOIN resources r WHERE e.ord = k.ord AND e.place = k.place AND r.card = e.card"
                         + " AND r.id = e.id AND r.type = e.type AND k.card = ? AND k.hash IN (%s)",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 hashes,
                 card.value());
     }

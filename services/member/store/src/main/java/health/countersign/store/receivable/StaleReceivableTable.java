@@ -150,7 +150,7 @@ public record StaleReceivableTable(SqlSession session) {
         return session.listIn(
                 "SELECT " + CurrentResourceVersion.COLUMNS + " FROM entries e CROSS JOIN resources r WHERE e.ord = ?"
                         + " AND r.card = e.card AND r.id = e.id AND r.type = e.type AND e.type IN (%s)",
-                CurrentResourceVersion::row,
+                CurrentResourceVersion.rows(session),
                 types,
                 change.ord());
     }

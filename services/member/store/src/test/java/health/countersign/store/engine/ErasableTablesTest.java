@@ -54,6 +54,7 @@ class ErasableTablesTest {
             "restrictions",
             "said_of_batches",
             "signed_transactions",
+            "site_cards",
             "stale_receivable_cards",
             "stale_receivable_changes",
             "transaction_times",

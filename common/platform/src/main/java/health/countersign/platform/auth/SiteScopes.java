@@ -1,0 +1,22 @@
+package health.countersign.platform.auth;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The scopes of a token with the claim {@value #CLAIM}. They have their own names, so earlier releases refuse them. */
+public final class SiteScopes {
+    /** The claim that names the caller's site within its organization. */
+    public static final String CLAIM = "hosted_site";
+
+    private static final Map<String, String> MEMBER_SCOPES =
+            Map.of("site:read", "cards:read", "site:write", "cards:write");
+
+    public static final Set<String> ALL = MEMBER_SCOPES.keySet();
+
+    private SiteScopes() {}
+
+    static Set<String> toMemberScopes(Set<String> scopes) {
+        return scopes.stream().filter(ALL::contains).map(MEMBER_SCOPES::get).collect(Collectors.toSet());
+    }
+}

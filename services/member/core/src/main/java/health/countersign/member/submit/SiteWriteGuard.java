@@ -1,0 +1,106 @@
+package health.countersign.member.submit;
+
+import health.countersign.domain.CardId;
+import health.countersign.domain.Header;
+import health.countersign.domain.Section;
+import health.countersign.domain.SiteId;
+import health.countersign.member.card.RestrictedEntryAccess;
+import health.countersign.platform.auth.Caller;
+import health.countersign.platform.http.Problems;
+import health.countersign.rules.resource.ResourceSectionTable;
+import health.countersign.rules.resource.SecurityLabels;
+import health.countersign.rules.resource.SiteTag;
+import health.countersign.store.content.Content;
+import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.LockedCardFinder;
+import health.countersign.store.ledger.SiteCardTable;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Applies the rules to a site that the ledger and the reviewers apply only to members. It must see all rows. */
+public record SiteWriteGuard(SqlSession session, SiteId site, Instant now) {
+    /** Fails with 403 if the caller works for a site, and the type belongs to a claim. */
+    public static void requireType(Caller caller, String type) {
+        if (caller.site().isPresent()) {
+            requireType(type);
+        }
+    }
+
+    /** Returns whether a resource type is that of a claim, or of an entry that belongs to one. */
+    public static boolean belongsToClaim(String type) {
+        return !type.equals("Coverage")
+                && ResourceSectionTable.r4().sectionOf(type).holdsClaims();
+    }
+
+    private static void requireType(String type) {
+        if (belongsToClaim(type)) {
+            throw Problems.forbidden("A site cannot write claims, or the entries that belong to them, such as this "
+                    + type + ". Send them from your billing system to the payer.");
+        }
+    }
+
+    void require(List<Submission> group) {
+        Set<CardId> opened = new HashSet<>();
+        for (Submission submission : group) {
+            CardId card = submission.card();
+            submission.entries().forEach(entry -> requireType(entry.type()));
+            if (submission.opens().isPresent()
+                    && new CardTable(session).expectedParties(card).isEmpty()) {
+                opened.add(card);
+            }
+            if (card.isDirectory()) {
+                requireOwnProviders(submission);
+            } else if (!opened.contains(card)) {
+                requireWritable(submission);
+            }
+        }
+    }
+
+    private void requireOwnProviders(Submission submission) {
+        if (foreignVersions(submission).findAny().isPresent()) {
+            throw Problems.forbidden("The host or another of its sites has written a provider with this id."
+                    + " Send yours with POST, and refer to it by the id in the response.");
+        }
+    }
+
+    private void requireWritable(Submission submission) {
+        CardId card = submission.card();
+        if (new SiteCardTable(session).find(site, card).isEmpty()) {
+            throw Problems.notFound();
+        }
+        new LockedCardFinder(session, site.host(), now).ofSite(site, card).ifPresent(cause -> {
+            throw SubmissionRestrictionGuard.violated(
+                    cause == LockedCardFinder.Cause.EXCLUDED
+                            ? "The patient has excluded this site. She can end the exclusion at another provider."
+                            : "This site's admission to the card was revoked. Write to the site's own card.");
+        });
+        boolean isLabeled = submission.section() == Section.MEDICAL
+                && SecurityLabels.of(submission.resources()).isPresent();
+        if (foreignVersions(submission)
+                .anyMatch(header -> isLabeled || header.audience().isPresent())) {
+            throw SubmissionRestrictionGuard.foreignEntry();
+        }
+    }
+
+    /** Returns the headers of the current and pending versions of a submission's entries that others have written. */
+    private Stream<Header> foreignVersions(Submission submission) {
+        Set<String> names = submission.names();
+        List<String> ids =
+                submission.entries().stream().map(Content.Entry::id).distinct().toList();
+        return new EntryTable(session)
+                .liveVersions(submission.card(), ids, true).stream()
+                        .map(EntryTable.LiveVersion::version)
+                        .filter(version -> names.contains(version.name()))
+                        .flatMap(version -> RestrictedEntryAccess.findHeader(session, version.change())
+                                .filter(header -> !SiteTag.authorOf(header.author(), version.body())
+                                        .site()
+                                        .equals(Optional.of(site)))
+                                .stream());
+    }
+}

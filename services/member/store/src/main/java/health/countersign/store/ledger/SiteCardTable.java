@@ -1,0 +1,134 @@
+package health.countersign.store.ledger;
+
+import health.countersign.domain.Bytes;
+import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
+import health.countersign.domain.Proposal;
+import health.countersign.domain.SiteId;
+import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.SiteAdmission;
+import health.countersign.rules.resource.SiteTag;
+import health.countersign.store.engine.SqlSession;
+import java.util.List;
+import java.util.Optional;
+
+/** Indexes the cards that the sites of all members have created, or have got by a {@link SiteAdmission}. */
+public record SiteCardTable(SqlSession session) {
+    private static final String INSERT = "INSERT INTO site_cards (site, card, cause, active, height)";
+
+    /**
+     * A site's relation to a card.
+     *
+     * @param cause the site's own card of the patient, unless the site has created this card
+     */
+    public record Row(SiteId site, Optional<CardId> cause, boolean active) {}
+
+    /** Returns the value of the column {@code proposals.site}, which is an empty string for a member itself. */
+    public static String column(Optional<SiteId> site) {
+        return site.map(SiteId::value).orElse("");
+    }
+
+    /** Returns the sites that have or had a card. */
+    public List<Row> of(CardId card) {
+        return session.listRepeated(
+                "SELECT site, cause, active FROM site_cards WHERE card = ? AND site > '' ORDER BY site",
+                row -> new Row(
+                        SiteId.parse(row.getString(1)).orElseThrow(),
+                        Optional.of(row.getString(2))
+                                .filter(id -> !id.isEmpty())
+                                .map(CardId::new),
+                        row.getInt(3) == 1),
+                card.value());
+    }
+
+    public Optional<Row> find(SiteId site, CardId card) {
+        return of(card).stream().filter(row -> row.site().equals(site)).findFirst();
+    }
+
+    public boolean isAdmitted(SiteId site, CardId card) {
+        return find(site, card).filter(Row::active).isPresent();
+    }
+
+    /** Returns the participant that has created a committed card. */
+    public Optional<Participant> opener(CardId card) {
+        return new CardTable(session)
+                .opener(card)
+                .map(member -> new Participant(
+                        member,
+                        of(card).stream()
+                                .filter(row -> row.cause().isEmpty()
+                                        && row.site().host().equals(member))
+                                .map(Row::site)
+                                .findFirst()));
+    }
+
+    /** Returns the site for which the author has signed a change. */
+    public Optional<SiteId> siteOf(ChangeId change) {
+        return session.oneRepeated(
+                        "SELECT site FROM proposals WHERE change_id = ?", row -> row.getString(1), change.hex())
+                .flatMap(SiteId::parse);
+    }
+
+    /** Revokes the admissions of a host's sites, so that they do not return if the host is added for another site. */
+    public void onHostRemoved(OrganizationId host, Header handover) {
+        session.update(
+                "UPDATE site_cards SET active = 0, height = (SELECT height FROM changes WHERE change_id = ?)"
+                        + " WHERE card = ? AND site LIKE ? AND cause > ''",
+                ChangeId.of(handover).hex(),
+                handover.card().value(),
+                host + "/%");
+    }
+
+    List<CardId> revoked(SiteId site) {
+        return session.list(
+                "SELECT card FROM site_cards WHERE site = ? AND active = 0",
+                row -> new CardId(row.getString(1)),
+                site.value());
+    }
+
+    /** Records the site of a change. A site has the card that it creates at once, so that it can follow the change. */
+    public void onProposed(Proposal change, SiteId site) {
+        session.update(
+                "UPDATE proposals SET site = ? WHERE change_id = ?",
+                site.value(),
+                change.id().hex());
+        if (change.header().opensCard() && !change.header().card().isDirectory()) {
+            add(site.value(), change.header().card());
+        }
+    }
+
+    /** Lets all sites read a provider directory. */
+    void addDirectory(CardId directory) {
+        add("", directory);
+    }
+
+    private void add(String site, CardId card) {
+        session.update(INSERT + " VALUES (?, ?, '', 1, 0) ON CONFLICT DO NOTHING", site, card.value());
+    }
+
+    /** Applies a committed change with one entry, if that entry is a host's admission of its own site. */
+    public void onCommitted(Proposal change, Bytes entry) {
+        Participant author = SiteTag.authorOf(change.header().author(), entry);
+        FhirJsonCodec.tryRead(entry.array())
+                .flatMap(SiteAdmission::of)
+                .filter(admission ->
+                        author.equals(Participant.of(admission.site().id().host())))
+                .ifPresent(admission -> put(change, admission));
+    }
+
+    /** The content of changes can arrive in any order. A site never loses a card that it has created. */
+    private void put(Proposal change, SiteAdmission admission) {
+        session.update(
+                INSERT + " SELECT ?, card, ?, ?, height FROM changes WHERE change_id = ?"
+                        + " ON CONFLICT (site, card) DO UPDATE SET cause = excluded.cause, active = excluded.active,"
+                        + " height = excluded.height"
+                        + " WHERE site_cards.height <= excluded.height AND site_cards.cause > ''",
+                admission.site().id().value(),
+                admission.cause().value(),
+                admission.active() ? 1 : 0,
+                change.id().hex());
+    }
+}
