@@ -129,9 +129,14 @@ public final class CarePartyPlanner {
                         adds ? "the patient has presented a coverage" : "the patient's coverage has ended"));
     }
 
+    /** Returns whether a presented coverage adds a plan. It adds no plan that would read the chart. */
+    public static boolean joinsAutomatically(Epoch epoch, OrganizationId plan) {
+        return new PayerAudience(epoch).isInsurer(plan) && !epoch.document().reads(plan, Section.MEDICAL);
+    }
+
     private boolean joins(Organization member) {
         OrganizationId plan = member.id();
-        return member.isInsurer()
+        return joinsAutomatically(epoch, plan)
                 && statusOf(plan)
                         .filter(status -> status.covers() && isNews(plan, status))
                         .isPresent()

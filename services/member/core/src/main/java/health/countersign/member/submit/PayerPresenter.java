@@ -9,7 +9,6 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
 import health.countersign.member.card.CardRestrictions;
-import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.party.CarePartyPlanner;
@@ -44,7 +43,7 @@ record PayerPresenter(LocalMember self, Epoch epoch, SqlSession session, Submiss
     RuntimeException absent(OrganizationId payer) {
         CardId card = claim.card();
         boolean mayJoin = epoch.sharing().isPresent()
-                && new PayerAudience(epoch).isInsurer(payer)
+                && CarePartyPlanner.joinsAutomatically(epoch, payer)
                 && !new PeerHistoryAccessPolicy(self, session, card).isOrWasParty(payer)
                 && !new ResourceRepository(session).isReadOnly(card)
                 && new LinkedCardFinder(session)

@@ -15,6 +15,7 @@ import health.countersign.domain.MemberProfile;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.ReviewResponse;
+import health.countersign.domain.Role;
 import health.countersign.domain.SharingTerm;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
@@ -33,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,13 +66,15 @@ public abstract class CareNetworkTestBase {
     @BeforeEach
     protected final void found(@TempDir Path directory) throws Exception {
         List<PlannedFoundingMember> founders = MEMBERS.stream()
-                .map(id -> PlannedFoundingMember.of(
-                        id, id, id.startsWith("plan") ? "insurance" : id.startsWith("office") ? "billing" : "medical"))
+                .map(member -> new PlannedFoundingMember(id(member), member, rolesOf(member)))
                 .toList();
         FoundingTerms defaults = FoundingTerms.withDefaults("network", founders, "embedded");
         Map<OrganizationId, List<OrganizationId>> partners = new HashMap<>();
         PROVIDERS.forEach(provider -> partners.put(
                 id(provider), List.of(id(provider.equals(HOSPITAL) ? NORTH : HOSPITAL), id(PLAN), id(OTHER_PLAN))));
+        if (rolesOf(PLAN).contains(Role.MEDICAL)) {
+            partners.put(id(PLAN), List.of(id(HOSPITAL)));
+        }
         Map<OrganizationId, MemberProfile> profiles = Map.of(
                 id(NORTH), new MemberProfile(List.of(), List.of(), List.of(), List.of(id(NORTH_OFFICE))),
                 id(SOUTH), new MemberProfile(List.of(), List.of(), List.of(), List.of(id(SOUTH_OFFICE))),
@@ -88,6 +92,11 @@ public abstract class CareNetworkTestBase {
                         Optional.of(partners),
                         profiles,
                         sharing()));
+    }
+
+    protected Set<Role> rolesOf(String member) {
+        return Set.of(
+                member.startsWith("plan") ? Role.INSURANCE : member.startsWith("office") ? Role.BILLING : Role.MEDICAL);
     }
 
     protected Optional<SharingTerm> sharing() {
