@@ -24,7 +24,11 @@ public final class PartyHistory {
      * @param cause empty if a person has decided
      */
     public record Step(
-            long height, Set<OrganizationId> added, Set<OrganizationId> removed, Optional<HandoverCause> cause) {
+            long height,
+            OrganizationId author,
+            Set<OrganizationId> added,
+            Set<OrganizationId> removed,
+            Optional<HandoverCause> cause) {
         public boolean is(HandoverCause.Kind kind) {
             return cause.filter(stated -> stated.kind() == kind).isPresent();
         }
@@ -43,6 +47,7 @@ public final class PartyHistory {
         List<OrganizationId> after = epoch.members(header.newParties().orElse(header.parties()));
         return new Step(
                 change.position().height(),
+                header.author(),
                 without(after, before),
                 without(before, after),
                 header.handover()

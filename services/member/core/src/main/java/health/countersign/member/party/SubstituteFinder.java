@@ -9,14 +9,19 @@ import health.countersign.domain.ResolvedPolicy;
 import health.countersign.domain.Section;
 import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.card.HandoverCause;
+import health.countersign.member.card.PartyHistory;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.profile.ProfileRepository;
+import health.countersign.member.profile.SiteDirectory;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +36,8 @@ import java.util.stream.Stream;
  * silent or have left the consortium, and finds a member to approve instead. An instance serves one request.
  */
 public final class SubstituteFinder {
+    private static final Duration RELEASE_CHECK = Duration.ofMinutes(5);
+
     private final LocalMember self;
     private final Epoch epoch;
     private final SqlSession session;
@@ -73,7 +80,10 @@ public final class SubstituteFinder {
                 .findFirst();
     }
 
-    /** Returns the handover that rescues a committed card, if one of this organization's writes needs it. */
+    /**
+     * Returns the handover that rescues a committed card, if one of this organization's writes needs it. Only a
+     * substitute that this organization has chosen gets the history.
+     */
     public Optional<PlannedHandover> rescue(CardId card, Parties parties) {
         if (epoch.sharing().isEmpty()
                 || (epoch.canApprove(Section.IDENTITY, parties, self.id()) && !hasWaitingWrite(card))) {
@@ -83,7 +93,7 @@ public final class SubstituteFinder {
                 .map(substitute -> new PlannedHandover(
                         new Handover(
                                 epoch.members(epoch.withReaders(parties, List.of(substitute))),
-                                true,
+                                preferred().anyMatch(substitute::equals),
                                 Optional.of(substitute)),
                         HandoverCause.of(HandoverCause.Kind.RESCUE),
                         "%s countersigns instead of an unavailable party".formatted(substitute)));
@@ -116,13 +126,69 @@ public final class SubstituteFinder {
         Collections.rotate(following, -following.indexOf(self.id()));
         ProfileRepository profiles = new ProfileRepository(epoch, session);
         boolean isDiscoverable = profiles.isDiscoverable(self.id())
-                && new CardTable(session).opener(card).stream().allMatch(profiles::isDiscoverable);
-        Stream<OrganizationId> preferred = profiles.substitutesOf(self.id()).stream()
-                .flatMap(
-                        id -> following.stream().filter(member -> member.value().equals(id)));
-        List<OrganizationId> partners = epoch.document().partners().getOrDefault(self.id(), List.of());
-        return Stream.of(preferred, partners.stream(), following.stream().filter(_ -> isDiscoverable))
+                && (new CardTable(session).opener(card).isEmpty()
+                        ? isOpenedByDiscoverable(card)
+                        : profiles.isDiscoverable(card));
+        return Stream.of(preferred(), following.stream().filter(_ -> isDiscoverable))
                 .flatMap(members -> members)
                 .distinct();
+    }
+
+    private Stream<OrganizationId> preferred() {
+        Stream<OrganizationId> named = new ProfileRepository(epoch, session)
+                .substitutesOf(self.id()).stream()
+                        .flatMap(id -> epoch.members().stream()
+                                .filter(member -> member.value().equals(id)));
+        return Stream.concat(named, epoch.document().partners().getOrDefault(self.id(), List.of()).stream());
+    }
+
+    /** A card that is not on the ledger yet is this organization's own, or that of one of its sites. */
+    private boolean isOpenedByDiscoverable(CardId card) {
+        return new SiteCardTable(session)
+                .of(card).stream().map(SiteCardTable.Row::site).allMatch(new SiteDirectory(session)::isDiscoverable);
+    }
+
+    /** Returns the substitute that this organization has added to a card, if the other parties could replace it. */
+    private Optional<OrganizationId> replaceable(CardId card, Parties parties) {
+        PartyHistory history = new PartyHistory(self, session, card);
+        return epoch.members(parties).stream()
+                .filter(party -> history.lastStepOf(party)
+                                .filter(step -> step.is(HandoverCause.Kind.RESCUE)
+                                        && step.author().equals(self.id()))
+                                .isPresent()
+                        && !hasWritten(party, card)
+                        && !new TreatingSiteFinder(session, card).hasTreatingSite(party)
+                        && epoch.canApprove(Section.IDENTITY, without(parties, party), self.id()))
+                .findFirst();
+    }
+
+    /** Returns the handover that removes a substitute once the other approvers respond again, unless it treats her. */
+    public Optional<PlannedHandover> release(CardId card, Parties parties) {
+        return replaceable(card, parties)
+                .map(substitute -> without(parties, substitute))
+                .filter(others -> isApprovable(others, Optional.empty()))
+                .map(others -> new PlannedHandover(
+                        new Handover(epoch.members(others), false),
+                        HandoverCause.of(HandoverCause.Kind.RESCUE),
+                        "the substitute is no longer needed"));
+    }
+
+    /** Returns the time at which to check again whether a card's substitute can leave. */
+    public Optional<Instant> nextRelease(CardId card, Parties parties) {
+        return replaceable(card, parties).map(_ -> now.plus(RELEASE_CHECK));
+    }
+
+    private boolean hasWritten(OrganizationId member, CardId card) {
+        return new CommittedChangeTable(session)
+                .stream(card)
+                        .map(change -> change.evidence().header())
+                        .anyMatch(header -> header.author().equals(member)
+                                && header.handover().isEmpty());
+    }
+
+    private Parties without(Parties parties, OrganizationId member) {
+        return Parties.of(epoch.members(parties).stream()
+                .filter(party -> !party.equals(member))
+                .toList());
     }
 }

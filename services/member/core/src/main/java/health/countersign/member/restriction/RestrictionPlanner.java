@@ -75,7 +75,8 @@ public record RestrictionPlanner(LocalMember self, SqlSession session, CardId ca
                 .filter(parties -> epoch.isParty(parties, self.id()))
                 .flatMap(parties -> {
                     CardRestrictions restrictions = CardRestrictions.committed(session, card, now);
-                    return new SubstituteFinder(self, epoch, session, now)
+                    SubstituteFinder substitutes = new SubstituteFinder(self, epoch, session, now);
+                    return substitutes
                             .rescue(card, parties)
                             .map(rescue -> new PlannedChange(submission(rescue), 0))
                             .or(() -> unpublished(epoch, now)
@@ -86,7 +87,8 @@ public record RestrictionPlanner(LocalMember self, SqlSession session, CardId ca
                                     .nextRevocation(self.id())
                                     .map(revocation -> new PlannedChange(revocation, 0)))
                             .or(() -> care(now)
-                                    .flatMap(planner -> planner.next(parties))
+                                    .flatMap(planner ->
+                                            planner.next(parties).or(() -> substitutes.release(card, parties)))
                                     .map(planned -> new PlannedChange(submission(planned), rank(planned))));
                 });
     }
@@ -111,13 +113,21 @@ public record RestrictionPlanner(LocalMember self, SqlSession session, CardId ca
         return CardHandoverRequestParser.submission(self, session, card, planned);
     }
 
-    /** Returns the next time at which a restriction of the card starts or ends, or a coverage ends. */
+    /** Returns the next time at which a restriction of the card starts or ends, or a party may have to leave. */
     Optional<Instant> nextBoundary(Instant now) {
         Stream<Instant> restrictions = new RestrictionTable(session)
                 .current(card).stream()
                         .flatMap(stored ->
                                 Stream.of(stored.terms().from(), stored.terms().until()));
-        return Stream.concat(restrictions, care(now).flatMap(CarePartyPlanner::nextEnd).stream())
+        Stream<Instant> care = care(now).stream()
+                .flatMap(planner -> Stream.of(
+                        planner.nextEnd(),
+                        new CardTable(session)
+                                .parties(card)
+                                .flatMap(parties -> new SubstituteFinder(self, self.epoch(), session, now)
+                                        .nextRelease(card, parties))))
+                .flatMap(Optional::stream);
+        return Stream.concat(restrictions, care)
                 .filter(time -> time.isAfter(now) && time.isBefore(SharingRestriction.NO_END))
                 .min(Comparator.naturalOrder());
     }

@@ -3,6 +3,7 @@ package health.countersign.member.reviewer;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
+import health.countersign.domain.HistoryScope;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.RestrictedAudience;
 import health.countersign.domain.ReviewFinding;
@@ -21,8 +22,10 @@ import health.countersign.member.billing.RelationshipReview;
 import health.countersign.member.billing.RequestEvidenceCheck;
 import health.countersign.member.billing.StoredAuthorizationContext;
 import health.countersign.member.card.ContentDecryptionResult.Opened;
+import health.countersign.member.card.HandoverCause;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.ParsedEntryCache;
+import health.countersign.member.card.PartyHistory;
 import health.countersign.member.card.StoredCardView;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.AuthorizationContext;
@@ -35,12 +38,14 @@ import health.countersign.rules.resource.DirectoryContentPolicy;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.PartialCardTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -49,6 +54,7 @@ import java.util.stream.Stream;
  * review rules. Only organizations that can read the section can make these checks.
  */
 record ContentReview(LocalMember self, RuleSet rules, SqlSession session, ParsedEntryCache resources) {
+    private static final Set<String> NEED_HISTORY = Set.of("reference-unresolved", "correction-of-nothing");
 
     ReviewVerdict review(Header header, Opened opened, Instant now) {
         List<ReviewFinding> findings = new ArrayList<>(checkSections(header, opened));
@@ -98,7 +104,27 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
         List<ReviewFinding> foreign = header.relationship().isPresent()
                 ? checkRelationship(header, change, card)
                 : onlyRestricts ? List.of() : checkOwnership(header, change, card);
-        return foreign.isEmpty() && !onlyRestricts ? rules.review(change, card) : new ReviewVerdict(foreign, List.of());
+        return foreign.isEmpty() && !onlyRestricts
+                ? withoutMissingHistory(header, rules.review(change, card))
+                : new ReviewVerdict(foreign, List.of());
+    }
+
+    /** A substitute that has not got the history cannot tell whether an earlier entry exists. */
+    private ReviewVerdict withoutMissingHistory(Header header, ReviewVerdict verdict) {
+        boolean lacksHistory = !verdict.approves()
+                && !HistoryScope.isAlwaysShared(header.section())
+                && new PartialCardTable(session).of(header.card()).contains(PartialCardTable.Cause.HISTORY_NOT_SHARED)
+                && new PartyHistory(self, session, header.card())
+                        .lastStepOf(self.id())
+                        .filter(step -> step.is(HandoverCause.Kind.RESCUE))
+                        .isPresent();
+        return lacksHistory
+                ? new ReviewVerdict(
+                        verdict.refusals().stream()
+                                .filter(finding -> !NEED_HISTORY.contains(finding.code()))
+                                .toList(),
+                        verdict.remarks())
+                : verdict;
     }
 
     private List<ReviewFinding> checkRelationship(Header header, ProposedChange change, ReviewerCardView card) {

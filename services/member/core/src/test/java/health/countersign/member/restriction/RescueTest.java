@@ -19,6 +19,7 @@ import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.ParsedEntryCache;
 import health.countersign.member.keyrecovery.KeyExchangeFixture;
 import health.countersign.member.party.CareNetworkTestBase;
+import health.countersign.member.profile.ProfileResource;
 import health.countersign.member.reviewer.Reviewer;
 import health.countersign.member.reviewer.StaleProposalExpiryPolicy;
 import health.countersign.member.submit.CardHandoverRequestParser;
@@ -27,6 +28,7 @@ import health.countersign.store.content.Content;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.ReviewResponseTable;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,7 @@ class RescueTest extends CareNetworkTestBase {
     @BeforeEach
     void registerPatient() {
         card = register(NORTH, patient("Ines", "1968-04-23"));
+        write(NORTH, card, InMemoryConsortium.observation("o0", "final"));
         write(NORTH, card, InMemoryConsortium.observation("o1", "final"));
     }
 
@@ -62,7 +65,6 @@ class RescueTest extends CareNetworkTestBase {
     @Test
     void substituteApprovesAfterTheGraceAndThenCountersigns() {
         ProposalSubmitted rescue = proposeRescue();
-
         assertThat(deliver(rescue, List.of(SOUTH))).isEmpty();
         ReviewResponse approval = reviewLater(rescue).orElseThrow();
 
@@ -70,7 +72,65 @@ class RescueTest extends CareNetworkTestBase {
         consortium.commit(rescue);
         KeyExchangeFixture.exchange(RUNNING.stream().map(this::member).toList());
         assertThat(parties(card)).containsExactly(HOSPITAL, NORTH, NORTH_OFFICE, SOUTH);
-        assertThat(member(SOUTH).names(card)).contains("Observation/o1");
+        assertThat(member(SOUTH).names(card)).contains("Patient/p1").doesNotContain("Observation/o1");
+        assertCountersigns(InMemoryConsortium.observation("o1", "amended"));
+        assertCountersigns(entry(
+                "DiagnosticReport",
+                "r1",
+                "'status':'final','code':{'text':'Panel'},'subject':{'reference':'Patient/p1'}",
+                "'result':[{'reference':'Observation/o0'}]"));
+    }
+
+    @Test
+    void namedSubstituteGetsTheHistory() {
+        write(
+                NORTH,
+                CardId.directoryOf(id(NORTH)),
+                entry(
+                        "Organization",
+                        ProfileResource.idOf(id(NORTH)),
+                        "'name':'Clinic','extension':[{'url':'https://countersign.health/profile-sharing',"
+                                + "'extension':[{'url':'substitute','valueString':'east'}]}]"));
+
+        completeRescue(proposeRescue());
+
+        assertThat(member(EAST).names(card)).contains("Observation/o1");
+    }
+
+    @Test
+    void substituteLeavesOnceThePartnerRespondsAgain() {
+        ProposalSubmitted rescue = proposeRescue();
+        deliver(rescue, RUNNING);
+        record(NORTH, reviewLater(rescue).orElseThrow());
+        completeRescue(rescue);
+        assertThat(plan(NORTH, card)).isEmpty();
+        assertThat(plan(SOUTH, card)).isEmpty();
+        assertThat(nextCheck()).isPresent();
+
+        ProposalSubmitted other = member(NORTH)
+                .sign(InMemoryConsortium.opening(CardId.random(), Parties.ALL, patient("Ada", "1990-01-02")));
+        deliver(other, RUNNING);
+        record(NORTH, member(HOSPITAL).receive(other).orElseThrow());
+
+        assertThat(plan(NORTH, card).flatMap(Submission::handover).orElseThrow().parties())
+                .containsExactly(id(HOSPITAL), id(NORTH), id(NORTH_OFFICE));
+    }
+
+    private Optional<Instant> nextCheck() {
+        return member(NORTH)
+                .read(session -> new RestrictionPlanner(member(NORTH).self(), session, card).nextBoundary(now));
+    }
+
+    private void completeRescue(ProposalSubmitted rescue) {
+        deliver(rescue, RUNNING);
+        consortium.commit(rescue);
+        KeyExchangeFixture.exchange(RUNNING.stream().map(this::member).toList());
+    }
+
+    private void assertCountersigns(Content.Entry entry) {
+        ProposalSubmitted change = sign(NORTH, card, entry);
+        assertThat(deliver(change, List.of(SOUTH))).singleElement().isInstanceOf(ReviewResponse.Approval.class);
+        consortium.commit(change);
     }
 
     @Test
