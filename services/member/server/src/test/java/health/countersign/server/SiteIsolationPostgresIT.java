@@ -45,6 +45,8 @@ class SiteIsolationPostgresIT extends SiteIsolationIT {
 
     @Override
     void dropView() {
-        stores.remove(new OrganizationId(HOST));
+        String schema =
+                stores.get(new OrganizationId(HOST)).postgres().orElseThrow().schema();
+        postgres.server().execute(PostgresTestServer.DATABASE, "DROP SCHEMA %s CASCADE;".formatted(schema));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.fhir.value.ConfidentialityCodes;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.UUID;
@@ -78,6 +79,31 @@ class SiteSharingIT extends SiteTestBase {
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    void siteDoesNotReturnWithItsHost() {
+        Registration south = register(SOUTH, Person.next());
+        String card = "/v1/cards/" + south.card();
+
+        handOver(HOST, card, CLINIC, PARTNER);
+        handOver(PARTNER, card, CLINIC, HOST, PARTNER);
+        addAllergy(new Registration(PARTNER, south.id(), south.card()), PENICILLIN);
+
+        eventually(() -> assertThat(text(HOST, card)).contains(PENICILLIN));
+        assertThat(text(SOUTH, card)).doesNotContain(PENICILLIN);
+        expect(409, send(SOUTH, "POST " + card + "/changes", observation(south)));
+    }
+
+    private static void handOver(String author, String card, String... parties) {
+        JsonArray list = JsonArray.of((Object[]) parties);
+        eventually(() -> succeed(send(
+                author,
+                "POST " + card + "/parties",
+                JsonObject.of("parties", list, "history", true).encode())));
+        eventually(() -> assertThat(new JsonObject(text(PARTNER, card)).getJsonArray("parties"))
+                .isEqualTo(list));
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void optOutAndExclusionLookLikeNoMatch() {
         for (String excluded : List.of("", EAST)) {
             Person person = Person.next();
@@ -143,26 +169,22 @@ class SiteSharingIT extends SiteTestBase {
         Registration south = register(SOUTH, person);
         JsonObject allergy = addAllergy(south, PENICILLIN);
         String label = "'meta':{'security':[{'system':'%s','code':'R'}]}".formatted(ConfidentialityCodes.SYSTEM);
-        JsonObject secret = create(
-                SOUTH,
-                "{'resourceType':'Condition',%s,'code':{'text':'HIV infection'},'subject':%s}"
-                        .formatted(label, south.reference()));
+        String condition =
+                "{'resourceType':'Condition',%s'code':{'text':'HIV infection'},'subject':" + south.reference() + "}";
+        JsonObject unlabeled = create(SOUTH, condition.formatted(""));
+        String id = unlabeled.getString("id");
+        JsonObject secret = succeed(send(
+                        SOUTH, "PUT /fhir/Condition/" + id, condition.formatted("'id':'%s',%s,".formatted(id, label))))
+                .bodyAsJsonObject();
         Registration east = register(EAST, person);
         eventually(() -> assertThat(allergies(east)).contains(PENICILLIN));
 
         assertThat(text(SOUTH, "/fhir/Condition?patient=" + south.id())).contains("HIV infection");
-        for (String path : List.of("", "/history", "/proposals", "/chart", "/chart/history", "/warnings")) {
-            assertThat(text(EAST, "/v1/cards/" + south.card() + path)).as(path).doesNotContain("HIV infection");
-        }
-        String proof = "/v1/cards/%s/changes/%s/proof".formatted(south.card(), versionOf(secret));
-        assertThat(text(EAST, proof)).contains("\"leaves\":[]").doesNotContain("maskedLeaves");
-        assertThat(text(SOUTH, proof)).doesNotContain("\"leaves\":[]");
-        assertThat(text(EAST, "/v1/proposals/" + versionOf(secret))).doesNotContain("HIV infection");
-        assertThat(text(EAST, "/fhir/Patient/" + east.id() + "/$everything")).doesNotContain("HIV infection");
+        assertHiddenFrom(east, south, List.of(unlabeled, secret));
         assertThat(text(EAST, "/v1/cards/" + south.card() + "/reads?writes=true"))
                 .doesNotContain("south/nurse");
         String overwrite = "{'entries':[{'resource':{'resourceType':'Condition','id':'%s',%s,'subject':%s}}]}"
-                .formatted(secret.getString("id"), label, south.reference());
+                .formatted(id, label, south.reference());
         expect(409, send(EAST, "POST /v1/cards/" + south.card() + "/changes", overwrite));
         String blind = "{'entries':[{'resource':{'resourceType':'AllergyIntolerance','id':'%s','patient':%s}}]}"
                 .formatted(allergy.getString("id"), south.reference());
@@ -198,6 +220,21 @@ class SiteSharingIT extends SiteTestBase {
         assertThat(allergies(south)).contains("high", "East Pediatrics").doesNotContain("South Orthopedics");
         assertThat(text(SOUTH, "/v1/cards/" + south.card() + "/chart"))
                 .contains("South Orthopedics (changed by East Pediatrics)");
+    }
+
+    private static void assertHiddenFrom(Registration east, Registration south, List<JsonObject> versions) {
+        String card = "/v1/cards/" + south.card();
+        for (String path : List.of("", "/history", "/proposals", "/chart", "/chart/history", "/warnings")) {
+            assertThat(text(EAST, card + path)).as(path).doesNotContain("HIV infection");
+        }
+        assertThat(text(EAST, "/fhir/Patient/" + east.id() + "/$everything")).doesNotContain("HIV infection");
+        for (JsonObject version : versions) {
+            String proof = card + "/changes/" + versionOf(version) + "/proof";
+            assertThat(text(EAST, proof)).contains("\"leaves\":[]").doesNotContain("maskedLeaves");
+            assertThat(text(SOUTH, proof)).doesNotContain("\"leaves\":[]");
+            assertThat(send(EAST, "GET /v1/proposals/" + versionOf(version), "").bodyAsString())
+                    .doesNotContain("HIV infection");
+        }
     }
 
     private static void assertImportGapStaysWith(Registration south) {

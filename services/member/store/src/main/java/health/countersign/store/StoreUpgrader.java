@@ -8,6 +8,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreMetadata;
 import health.countersign.store.entry.LookupKeyIndex;
 import health.countersign.store.entry.PatientIndex;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.receivable.StaleReceivableTable;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -50,6 +51,7 @@ record StoreUpgrader(DatabaseDialect engine) {
             new ErasureTombstoneWriter(session).completeHistory();
             new StaleReceivableTable(session).markUntrackedChanges();
             LookupKeyIndex.requestMissingKeys(session);
+            new SiteCardTable(session).addMissingDirectories();
             StoreMetadata meta = new StoreMetadata(session);
             if (meta.get(GENERATION).isEmpty()) {
                 new InitialSyncTracker(session).begin();

@@ -53,6 +53,7 @@ public final class ResourceAccessPolicy {
     private final Set<CardId> ownCards;
     private final ScopeMatcher scopes;
     private final CardLockFilter locks;
+    private final SiteLabelFilter labels;
     private final Optional<GuardianFilter> guardian;
     private final Map<CardId, Boolean> namesOtherPatients = new HashMap<>();
 
@@ -74,6 +75,7 @@ public final class ResourceAccessPolicy {
                 new LockedCardFinder(resources.session(), caller.organization(), now),
                 caller.isPatientOrGuardian() ? ownCards : Set.of(),
                 billingEntries);
+        this.labels = new SiteLabelFilter(resources.session());
         this.guardian = caller.hasGuardianLimits()
                 ? Optional.of(new GuardianFilter(resources.session(), caller.subject(), now))
                 : Optional.empty();
@@ -250,6 +252,7 @@ public final class ResourceAccessPolicy {
     /** Returns whether the locks and a guardian's limits allow a version, regardless of the scopes. */
     public boolean isVisible(AuthoredEntry entry) {
         return locks.allows(entry)
+                && !labels.hides(entry)
                 && !(hidesHomes(entry.type(), entry.card())
                         && HomeAddressDetector.isHome(AuthoredEntry.parse(entry.body())))
                 && guardian.map(filter -> filter.allows(entry)).orElse(true);
@@ -271,6 +274,7 @@ public final class ResourceAccessPolicy {
         return guardian.isEmpty()
                 && scopes.coversAll(type, card)
                 && locks.servesAll(type, card)
+                && !labels.mayHide(type, card)
                 && !hidesHomes(type, card)
                 && !(redactsAdjustments(type) && namesOtherPatient(card));
     }

@@ -130,7 +130,7 @@ public record AdmissionPlanner(LocalMember self, SqlSession session, Instant now
         long registered = new PartyHistory(self, session, request.query().card()).openingHeight();
         return new PartyHistory(self, session, request.card())
                 .lastStepOf(requester)
-                .filter(step -> step.height() >= registered)
+                .filter(step -> step.height() >= registered && !step.is(HandoverCause.Kind.RESCUE))
                 .isPresent();
     }
 

@@ -19,8 +19,8 @@ import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.LockedCardFinder;
 import health.countersign.store.ledger.SiteCardTable;
-import health.countersign.store.ledger.SiteExclusionFinder;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -59,7 +59,8 @@ public record TreatmentQuery(CardId card, Optional<SiteId> site, PatientQuery de
                 && !CardRestrictions.forAuthor(session, card, now, Set.of()).applyTo(self.id())
                 && profiles.isDiscoverable(self.id())
                 && profiles.isDiscoverable(card)
-                && site.stream().noneMatch(own -> new SiteExclusionFinder(session, now).excludes(card, own));
+                && site.flatMap(own -> new LockedCardFinder(session, self.id(), now).ofSite(own, card))
+                        .isEmpty();
         ResourceRepository resources = new ResourceRepository(session);
         return resources.ofCard(card, "Patient").stream()
                 .filter(_ -> mayAsk)

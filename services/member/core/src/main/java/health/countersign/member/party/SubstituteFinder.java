@@ -148,7 +148,7 @@ public final class SubstituteFinder {
                 .of(card).stream().map(SiteCardTable.Row::site).allMatch(new SiteDirectory(session)::isDiscoverable);
     }
 
-    /** Returns the substitute that this organization has added to a card, if the other parties could replace it. */
+    /** Returns the substitute that this organization has added, if it has written nothing and is replaceable. */
     private Optional<OrganizationId> replaceable(CardId card, Parties parties) {
         PartyHistory history = new PartyHistory(self, session, card);
         return epoch.members(parties).stream()
@@ -157,12 +157,11 @@ public final class SubstituteFinder {
                                         && step.author().equals(self.id()))
                                 .isPresent()
                         && !hasWritten(party, card)
-                        && !new TreatingSiteFinder(session, card).hasTreatingSite(party)
                         && epoch.canApprove(Section.IDENTITY, without(parties, party), self.id()))
                 .findFirst();
     }
 
-    /** Returns the handover that removes a substitute once the other approvers respond again, unless it treats her. */
+    /** Returns the handover that removes a substitute once the other approvers  respond again. */
     public Optional<PlannedHandover> release(CardId card, Parties parties) {
         return replaceable(card, parties)
                 .map(substitute -> without(parties, substitute))

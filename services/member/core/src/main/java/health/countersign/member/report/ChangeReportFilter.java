@@ -69,7 +69,6 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
                 && (access.allowsAll(SmartScope.ANY, header.card()) || (isRead && allows(header, entry)));
     }
 
-    /** Removes the reviewers' findings, which can describe other entries, such as an allergy to a prescribed drug. */
     private boolean isOwn(Header header) {
         Optional<SiteId> site = access.caller().site();
         return header.author().equals(self.id())
@@ -79,6 +78,7 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
                                 .equals(site));
     }
 
+    /** Removes the reviewers' findings, which can describe other entries, such as an allergy to a prescribed drug. */
     private static void removeFindings(ObjectNode body) {
         body.path("approvals").forEach(approval -> ((ObjectNode) approval).putArray("remarks"));
         body.path("refusals").forEach(refusal -> ((ObjectNode) refusal).putArray("reasons"));

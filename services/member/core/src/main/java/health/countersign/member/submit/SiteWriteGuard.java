@@ -78,7 +78,7 @@ public record SiteWriteGuard(SqlSession session, SiteId site, Instant now) {
             throw SubmissionRestrictionGuard.violated(
                     cause == LockedCardFinder.Cause.EXCLUDED
                             ? "The patient has excluded this site. She can end the exclusion at another provider."
-                            : "This site's admission to the card was revoked. Write to the site's own card.");
+                            : "This site has been removed from the card. Register the patient again.");
         });
         boolean isLabeled = submission.section() == Section.MEDICAL
                 && SecurityLabels.of(submission.resources()).isPresent();

@@ -96,7 +96,7 @@ final class DuplicateCardLinkBuilder {
     private boolean openedLaterCard(CardId one, CardId other) {
         CardId later = resources.oldest(List.of(one, other)).orElseThrow().equals(one) ? other : one;
         CardId earlier = later.equals(one) ? other : one;
-        // A site shares its cards with its host and with the host's other sites only through an admission.
+        // The cards of a site are linked with those of its host or of another site only after an admission.
         boolean isOwnSites = sites.opener(earlier)
                 .flatMap(Participant::site)
                 .filter(site -> site.host().equals(self))

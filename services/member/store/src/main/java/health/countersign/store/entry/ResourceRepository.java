@@ -17,6 +17,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion.Version;
 import health.countersign.store.ledger.EpochTable;
 import health.countersign.store.ledger.PartialCardTable;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -108,13 +109,18 @@ public record ResourceRepository(SqlSession session) {
 
     /**
      * Returns whether the card is read-only for this organization. This is the case if the organization has a copy of
-     * the card but is not one of its parties.
+     * the card but is not one of its parties, or if the session's site is no longer admitted.
      */
     public boolean isReadOnly(CardId card) {
-        return new PartialCardTable(session)
-                .of(card).stream()
-                        .anyMatch(cause -> cause == PartialCardTable.Cause.READER_ONLY
-                                || cause == PartialCardTable.Cause.NO_LONGER_PARTY);
+        boolean hasLostCard = session.site()
+                .flatMap(site -> new SiteCardTable(session).find(site, card))
+                .filter(row -> !row.active())
+                .isPresent();
+        return hasLostCard
+                || new PartialCardTable(session)
+                        .of(card).stream()
+                                .anyMatch(cause -> cause == PartialCardTable.Cause.READER_ONLY
+                                        || cause == PartialCardTable.Cause.NO_LONGER_PARTY);
     }
 
     /** Returns the {@linkplain EpochTable#latest latest epoch}, or empty while the original protocol applies. */

@@ -72,11 +72,11 @@ public record SiteCardTable(SqlSession session) {
                 .flatMap(SiteId::parse);
     }
 
-    /** Revokes the admissions of a host's sites, so that they do not return if the host is added for another site. */
+    /** Removes a host's sites from a card, so that they do not return if the host is added for another site. */
     public void onHostRemoved(OrganizationId host, Header handover) {
         session.update(
                 "UPDATE site_cards SET active = 0, height = (SELECT height FROM changes WHERE change_id = ?)"
-                        + " WHERE card = ? AND site LIKE ? AND cause > ''",
+                        + " WHERE card = ? AND site LIKE ?",
                 ChangeId.of(handover).hex(),
                 handover.card().value(),
                 host + "/%");
@@ -105,6 +105,12 @@ public record SiteCardTable(SqlSession session) {
         add("", directory);
     }
 
+    /** Adds the directories that an earlier release has stored. */
+    public void addMissingDirectories() {
+        session.update(INSERT + " SELECT '', card, '', 1, 0 FROM cards WHERE card > '00000000-' AND card < '00000001'"
+                + " AND card LIKE '00000000-____-8%' ON CONFLICT DO NOTHING");
+    }
+
     private void add(String site, CardId card) {
         session.update(INSERT + " VALUES (?, ?, '', 1, 0) ON CONFLICT DO NOTHING", site, card.value());
     }
@@ -119,13 +125,13 @@ public record SiteCardTable(SqlSession session) {
                 .ifPresent(admission -> put(change, admission));
     }
 
-    /** The content of changes can arrive in any order. A site never loses a card that it has created. */
+    /** The content of changes can arrive in any order. A site remains the creator of its card. */
     private void put(Proposal change, SiteAdmission admission) {
         session.update(
                 INSERT + " SELECT ?, card, ?, ?, height FROM changes WHERE change_id = ?"
-                        + " ON CONFLICT (site, card) DO UPDATE SET cause = excluded.cause, active = excluded.active,"
-                        + " height = excluded.height"
-                        + " WHERE site_cards.height <= excluded.height AND site_cards.cause > ''",
+                        + " ON CONFLICT (site, card) DO UPDATE SET active = excluded.active, height = excluded.height,"
+                        + " cause = CASE WHEN site_cards.cause = '' THEN '' ELSE excluded.cause END"
+                        + " WHERE site_cards.height <= excluded.height",
                 admission.site().id().value(),
                 admission.cause().value(),
                 admission.active() ? 1 : 0,

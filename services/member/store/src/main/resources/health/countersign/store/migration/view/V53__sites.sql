@@ -12,5 +12,3 @@ CREATE TABLE site_cards (
     PRIMARY KEY (site, card)
 ) ${clustered};
 CREATE INDEX site_cards_by_card ON site_cards (card, site);
-INSERT INTO site_cards (site, card, cause, active, height)
-    SELECT '', card, '', 1, 0 FROM cards WHERE card LIKE '00000000-____-8%';
