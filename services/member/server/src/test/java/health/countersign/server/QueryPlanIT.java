@@ -92,6 +92,8 @@ class QueryPlanIT extends MemberApiTestBase {
             new BoundedStep("SELECT DISTINCT r.card FROM restricted_entries r", "SCAN r"),
             // Only until the periodic task has noticed an upgrade or an amendment.
             new BoundedStep("SELECT DISTINCT r.card FROM resources r WHERE r.type = 'Claim'", " r "),
+            // The directories, of which each member has one.
+            new BoundedStep("card > '00000000-' AND card < '00000001'", "(card>? AND card<?)"),
             // The first or the last row.
             new BoundedStep("SELECT MAX(ord) FROM proposals", "SEARCH proposals"),
             new BoundedStep("WHERE appended > 0 ORDER BY ord LIMIT 1", "SCAN proposals"),
