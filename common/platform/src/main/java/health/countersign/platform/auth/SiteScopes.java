@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The scopes of a token with the claim {@value #CLAIM}. They have their own names, so earlier releases refuse them. */
+/** The scopes of a site's token. The previous release ignores the claim {@value #CLAIM}, but refuses these scopes. */
 public final class SiteScopes {
     /** The claim that names the caller's site within its organization. */
     public static final String CLAIM = "hosted_site";

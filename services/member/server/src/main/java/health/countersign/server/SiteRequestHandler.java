@@ -20,7 +20,7 @@ import java.util.Map;
  * {@link SiteRoutes}. They never reach the member's routes. Confined to one event loop.
  */
 final class SiteRequestHandler implements Handler<RoutingContext> {
-    /** A router is cheap to build, and holds no state that a later request needs. */
+    /** A router is cheap to build. Evicting one resets the count of its users' lookups. */
     private static final int MAX_ROUTERS = 256;
 
     private final Vertx vertx;

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Hides from a site the earlier versions of an entry that someone else has labeled. The host stores these versions,
+ * Hides from a site the earlier versions of an entry that another author has labeled. The host stores these versions,
  * even if it admits the site only later. It caches its lookups for one request.
  */
 final class SiteLabelFilter {

@@ -161,7 +161,7 @@ public final class SubstituteFinder {
                 .findFirst();
     }
 
-    /** Returns the handover that removes a substitute once the other approvers  respond again. */
+    /** Returns the handover that removes a substitute once the other approvers respond again. */
     public Optional<PlannedHandover> release(CardId card, Parties parties) {
         return replaceable(card, parties)
                 .map(substitute -> without(parties, substitute))

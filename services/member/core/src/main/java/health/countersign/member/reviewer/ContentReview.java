@@ -109,7 +109,7 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
                 : new ReviewVerdict(foreign, List.of());
     }
 
-    /** A substitute that has not got the history cannot tell whether an earlier entry exists. */
+    /** A substitute without the history cannot tell whether an earlier entry exists. */
     private ReviewVerdict withoutMissingHistory(Header header, ReviewVerdict verdict) {
         boolean lacksHistory = !verdict.approves()
                 && !HistoryScope.isAlwaysShared(header.section())

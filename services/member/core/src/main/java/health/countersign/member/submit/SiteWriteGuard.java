@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Applies the rules to a site that the ledger and the reviewers apply only to members. It must see all rows. */
+/** Checks a site's writes, which reviewers see only as its host's. The session must not be limited to a site. */
 public record SiteWriteGuard(SqlSession session, SiteId site, Instant now) {
     /** Fails with 403 if the caller works for a site, and the type belongs to a claim. */
     public static void requireType(Caller caller, String type) {

@@ -31,7 +31,7 @@ public record SiteAdmission(Site site, CardId cause, boolean active) {
                 .toString();
     }
 
-    /** Returns the statement in a resource, whoever has signed it. */
+    /** Parses an admission. The caller must check that the site's host has signed the resource. */
     public static Optional<SiteAdmission> of(JsonNode resource) {
         Optional<CardId> cause = extension(resource, CAUSE_URL, "valueUuid")
                 .map(urn -> urn.replace(UUID_URN, "").toLowerCase(Locale.ROOT))

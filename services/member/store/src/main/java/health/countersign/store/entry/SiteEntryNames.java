@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * Gives each site its own FHIR ids, although all sites of a host share one index. The id of a site's entry is stored
- * with the site's name as a prefix. Everyone else sees the entry's global id, as the site does for everyone else's.
+ * with the site's name as a prefix. Other readers see the entry's global id, and a site sees the global id of each
+ * entry that it has not created.
  */
 final class SiteEntryNames {
     /** A FHIR id cannot contain this character. */

@@ -15,7 +15,7 @@ import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.Optional;
 
-/** Indexes the cards that the sites of all members have created, or have got by a {@link SiteAdmission}. */
+/** Indexes the cards that the sites of all members have created, or have received by a {@link SiteAdmission}. */
 public record SiteCardTable(SqlSession session) {
     private static final String INSERT = "INSERT INTO site_cards (site, card, cause, active, height)";
 
@@ -105,7 +105,7 @@ public record SiteCardTable(SqlSession session) {
         add("", directory);
     }
 
-    /** Adds the directories that an earlier release has stored. */
+    /** Indexes the directories in stored data, and those that a replica of the previous release has added. */
     public void addMissingDirectories() {
         session.update(INSERT + " SELECT '', card, '', 1, 0 FROM cards WHERE card > '00000000-' AND card < '00000001'"
                 + " AND card LIKE '00000000-____-8%' ON CONFLICT DO NOTHING");
