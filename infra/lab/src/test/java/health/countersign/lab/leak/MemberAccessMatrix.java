@@ -68,7 +68,7 @@ public final class MemberAccessMatrix {
         this.canaries = canaries;
         this.committedChanges = committedChanges;
         this.callers = callers;
-        rows.put("* *", () -> {}); // the handlers for limits and tracing run first and send no response
+        rows.put("* *", () -> {}); // The handlers for limits, tracing and sites pass a member's requests on.
         rows.put("* /v1/", () -> {}); // This route only checks the access token.
         addPublicFiles();
         rows.put("POST /v1/cards", () -> expectOwn(HttpMethod.POST, "/v1/cards", 400));
@@ -294,7 +294,7 @@ public final class MemberAccessMatrix {
         assertThat(new HashSet<>(table.routes()))
                 .as("routes of %s: what is new here needs its row above", service)
                 .isEqualTo(rows.keySet());
-        assertThat(table.routes()).filteredOn("* *"::equals).hasSize(2);
+        assertThat(table.routes()).filteredOn("* *"::equals).hasSize(3);
         rows.values().forEach(Runnable::run);
         matrixRunner.all(cases);
     }
