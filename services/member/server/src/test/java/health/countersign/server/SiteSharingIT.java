@@ -1,10 +1,17 @@
 package health.countersign.server;
 
+import static health.countersign.processes.Eventually.await;
 import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.fhir.value.ConfidentialityCodes;
+import health.countersign.rules.resource.Site;
+import health.countersign.rules.resource.SiteAdmission;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -31,8 +38,7 @@ class SiteSharingIT extends SiteTestBase {
         eventually(() -> assertThat(allergies(south)).contains("Latex"));
         assertThat(east.card()).isNotEqualTo(south.card());
         assertThat(text(EAST, "/v1/cards/" + east.card() + "/chart")).contains("\"source\":\"South Orthopedics\"");
-        assertThat(text(HOST, "/v1/cards/" + south.card() + "/reads?writes=true&limit=999"))
-                .contains("admission", "(site hospital-a/east)");
+        assertThat(accessLog(south)).contains("admission", "(site hospital-a/east)");
 
         succeed(deny(south, EAST));
 
@@ -75,6 +81,71 @@ class SiteSharingIT extends SiteTestBase {
         addAllergy(register(EAST, person), PENICILLIN);
 
         eventually(() -> assertThat(allergies(south)).contains(PENICILLIN));
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void hostRegistersItsSitesPatientOnACardOfItsOwn() {
+        Person person = Person.next();
+        Registration south = register(SOUTH, person);
+        addAllergy(south, PENICILLIN);
+        String match = "{'resourceType':'Parameters','parameter':[{'name':'resource','resource':%s}]}";
+
+        assertThat(text(HOST, "/fhir/Patient?identifier=" + person.ssn())).contains("\"total\":0");
+        assertThat(succeed(send(HOST, "POST /fhir/Patient/$match", match.formatted(person.patient())))
+                        .bodyAsString())
+                .contains("\"total\":0");
+        Registration host = register(HOST, person);
+        addAllergy(host, "Latex");
+
+        assertThat(host.card()).isNotEqualTo(south.card());
+        eventually(() -> assertThat(allergies(host)).contains(PENICILLIN));
+        eventually(() -> assertThat(allergies(south)).contains("Latex"));
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void hostsStaffCannotAdmitASiteByHand() {
+        Registration south = register(SOUTH, Person.next());
+        Site east = new Site(new SiteId(new OrganizationId(HOST), EAST), "East Pediatrics");
+        String admission =
+                "{'entries':[{'resource':%s}]}".formatted(new SiteAdmission(east, CardId.random(), true).resource());
+
+        assertThat(expect(403, send(HOST, "POST /v1/cards/" + south.card() + "/changes", admission))
+                        .bodyAsString())
+                .contains("Only the service can admit a site");
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void importedPatientIsLookedUpOnlyAtHerNextVisit() {
+        Person person = Person.next();
+        addAllergy(register(SOUTH, person), PENICILLIN);
+        String bundle =
+                "{'resourceType':'Bundle','type':'batch','entry':[{'request':{'method':'POST','url':'Patient'},'resource':%s}]}";
+        succeed(await(consortium
+                .anonymous(HOST, HttpMethod.POST, "/fhir")
+                .putHeader("prefer", "wait=60, handling=lenient")
+                .bearerTokenAuthentication(consortium.siteToken(HOST, EAST, "site:read", "site:write"))
+                .sendJson(new JsonObject(bundle.formatted(person.patient()).replace('\'', '"')))));
+        JsonObject found = new JsonObject(text(EAST, "/fhir/Patient?identifier=" + person.ssn()));
+        Registration east =
+                registration(EAST, found.getJsonArray("entry").getJsonObject(0).getJsonObject("resource"));
+
+        // Lookups run in order, so the import's would have run before this one.
+        Registration later = register(EAST, Person.next());
+        eventually(() -> assertThat(accessLog(later)).contains("TREAT"));
+        assertThat(accessLog(east)).doesNotContain("TREAT");
+
+        create(
+                EAST,
+                "{'resourceType':'Encounter','status':'arrived','class':{'code':'AMB'},'subject':%s}"
+                        .formatted(east.reference()));
+        eventually(() -> assertThat(allergies(east)).contains(PENICILLIN));
+    }
+
+    private static String accessLog(Registration at) {
+        return text(HOST, "/v1/cards/" + at.card() + "/reads?writes=true&limit=999");
     }
 
     @Test

@@ -22,6 +22,7 @@ import health.countersign.store.erased.ErasedPatientQueryRedactor;
 import health.countersign.store.erased.ErasureHistoryTable;
 import health.countersign.store.erased.RelatedIdentifierCollector;
 import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import java.time.Instant;
@@ -148,6 +149,7 @@ record ErasureTombstoneWriter(SqlSession session) {
                 });
         patients.forEach(patient -> tombstones.addPatient(card, patient));
         tombstones.addRelatedIdentifiers(card, patients, identifiers);
+        new SiteCardTable(session).of(card).forEach(row -> tombstones.addSite(card, row.site()));
         return new Identity(patients, identifiers);
     }
 

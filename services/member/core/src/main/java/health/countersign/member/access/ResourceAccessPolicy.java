@@ -28,6 +28,7 @@ import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.LockedCardFinder;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.RestrictedChangeTable;
+import health.countersign.store.ledger.SiteCardTable;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -338,6 +339,11 @@ public final class ResourceAccessPolicy {
     /** Returns whether a card appears in lists. A locked card with nothing to serve does not. */
     public boolean lists(CardId card) {
         return locks.servesAnything(card);
+    }
+
+    /** Returns whether a search for a person, which names no card, may find a Patient. */
+    public boolean isSearched(CurrentResourceVersion patient) {
+        return !new SiteCardTable(session()).isHostedBy(caller.organization(), patient.card());
     }
 
     /** Returns whether the caller may learn whose card this is. */

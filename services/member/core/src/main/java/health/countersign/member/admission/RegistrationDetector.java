@@ -10,6 +10,7 @@ import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.ImportedCardTable;
 import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.List;
@@ -31,8 +32,10 @@ record RegistrationDetector(LocalMember self, SqlSession session) {
         Optional<ChangeId> lastVisit = lastOwnVisit(card);
         boolean hasRegistered =
                 lastVisit.isPresent() || new CardTable(session).opener(card).equals(Optional.of(self.id()));
+        boolean isImported =
+                lastVisit.map(this::isImport).orElseGet(() -> new ImportedCardTable(session).contains(card));
         return hasRegistered
-                && (lastVisit.filter(this::isImport).isEmpty()
+                && (!isImported
                         || session.asSite(
                                 providerOf(self, session, card).site(),
                                 visible -> new LinkedCardFinder(visible)

@@ -25,6 +25,7 @@ import health.countersign.platform.tracing.Tracer;
 import health.countersign.store.ProposalGroupFinder;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
 import health.countersign.store.proposal.ProposalState;
@@ -328,6 +329,10 @@ public record Resubmitter(LocalMember self, ProposalSigner signer, InstantSource
     private List<OutboxRecord> sign(
             SqlSession session, FailedProposals failed, List<Submission> group, boolean complete) {
         try {
+            // Reviewers do not enforce the exclusion of a site, which may be newer than the first attempt.
+            new SiteCardTable(session)
+                    .siteOf(failed.last())
+                    .ifPresent(site -> new SiteWriteGuard(session, site, clock.instant()).require(group));
             return session.inSavepoint(() -> signer.sign(session, group, complete));
         } catch (DependencyPendingException pending) {
             pending.remedy().ifPresent(remedy -> remedy.start(session));

@@ -7,6 +7,7 @@ import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.RefusalInterpreter;
 import health.countersign.rules.resource.Site;
+import health.countersign.rules.resource.SiteAdmission;
 import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.content.Content;
 import health.countersign.store.engine.SqlSession;
@@ -27,6 +28,7 @@ public record SiteAttributor(Optional<Site> site) {
     public List<Submission> apply(SqlSession session, List<Submission> group, Instant now) {
         requireAllowed(session, group, now);
         group.forEach(submission -> requireKnownSites(session, submission, now));
+        group.forEach(SiteAttributor::requireNoAdmission);
         return group.stream().map(this::tag).toList();
     }
 
@@ -39,6 +41,14 @@ public record SiteAttributor(Optional<Site> site) {
     void requireAuthorOf(SqlSession session, ChangeId change) {
         if (site.isPresent() && !new SiteCardTable(session).siteOf(change).equals(site.map(Site::id))) {
             throw Problems.notFound();
+        }
+    }
+
+    /** The service signs its own admissions without this check, once it has checked the match. */
+    private static void requireNoAdmission(Submission submission) {
+        if (submission.entries().size() == 1
+                && SiteAdmission.of(submission.resources().getFirst()).isPresent()) {
+            throw Problems.forbidden("Only the service can admit a site. Register the patient at the site instead.");
         }
     }
 

@@ -306,7 +306,11 @@ public final class Submitter {
         List<Submission> group = request.group();
         return store.write(session -> {
                     attributor.requireAllowed(session, group, signer.clock().instant());
-                    group.forEach(submission -> new ErasedDataCheck(session).check(submission, request.registration()));
+                    session.asSite(attributor.site().map(Site::id), visible -> {
+                        group.forEach(
+                                submission -> new ErasedDataCheck(visible).check(submission, request.registration()));
+                        return null;
+                    });
                     SignedChanges signed = request.companions().sign(session, signer, attributor, group, complete);
                     request.inTransaction().accept(session, signed.last());
                     return signed;

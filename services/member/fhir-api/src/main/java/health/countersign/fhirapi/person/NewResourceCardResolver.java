@@ -4,6 +4,7 @@ import static health.countersign.fhir.value.FieldPath.each;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FhirReference.Kind;
 import health.countersign.fhir.value.FieldPath;
@@ -42,9 +43,10 @@ public final class NewResourceCardResolver {
      * @param resources the stored resources
      * @param known returns the card that holds a referenced entry
      */
-    public NewResourceCardResolver(ResourceRepository resources, Function<FhirReference, Optional<CardId>> known) {
+    public NewResourceCardResolver(
+            ResourceRepository resources, OrganizationId self, Function<FhirReference, Optional<CardId>> known) {
         this.known = known;
-        this.patientCandidates = new SubjectCardFinder(resources);
+        this.patientCandidates = new SubjectCardFinder(resources, self);
         this.cardResolver = new BillingCardResolver(resources, this::find);
     }
 

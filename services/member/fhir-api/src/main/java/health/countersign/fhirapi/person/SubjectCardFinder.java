@@ -3,6 +3,7 @@ package health.countersign.fhirapi.person;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.identity.PatientUpdatePolicy;
 import health.countersign.fhir.identity.PlaceholderDetector;
@@ -11,6 +12,7 @@ import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,11 +29,13 @@ public final class SubjectCardFinder {
     private static final String PATIENT = "Patient";
 
     private final ResourceRepository resources;
+    private final OrganizationId self;
     private final List<Candidate> bundled = new ArrayList<>();
     private final Map<String, List<Candidate>> bundledByIdentifier = new HashMap<>();
 
-    public SubjectCardFinder(ResourceRepository resources) {
+    public SubjectCardFinder(ResourceRepository resources, OrganizationId self) {
         this.resources = resources;
+        this.self = self;
     }
 
     /**
@@ -107,7 +111,7 @@ public final class SubjectCardFinder {
      * out if its demographics conflict with those of the given Patient.
      */
     public List<Candidate> sharingIdentifier(JsonNode patient) {
-        return sharingIdentifier(patient, any -> true);
+        return sharingIdentifier(patient, this::isSearched);
     }
 
     /** Works like {@link #sharingIdentifier(JsonNode)}, but reads only the cards that match the filter. */
@@ -150,7 +154,11 @@ public final class SubjectCardFinder {
     }
 
     private List<Candidate> findStored(String identifier) {
-        return findVersions(identifier, any -> true).map(this::candidate).toList();
+        return findVersions(identifier, this::isSearched).map(this::candidate).toList();
+    }
+
+    private boolean isSearched(CardId card) {
+        return !new SiteCardTable(resources.session()).isHostedBy(self, card);
     }
 
     private Stream<CurrentResourceVersion> findVersions(String identifier, Predicate<CardId> cards) {

@@ -2,6 +2,7 @@ package health.countersign.fhirapi.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.fhir.identity.PatientIdentityComparator;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhirapi.person.NewResourceCardResolver;
@@ -67,6 +68,7 @@ public final class BundleCardResolver {
 
     private BundleCardResolver(
             ResourceRepository resources,
+            OrganizationId self,
             Map<Integer, Item> items,
             Function<FhirReference, Optional<CurrentResourceVersion>> known,
             Optional<CardId> requestedCard) {
@@ -75,6 +77,7 @@ public final class BundleCardResolver {
         this.requestedCard = requestedCard;
         this.cardResolver = new NewResourceCardResolver(
                 resources,
+                self,
                 reference -> Optional.ofNullable(indexes.get(reference.text()))
                         .map(cards::get)
                         .or(() -> known.apply(reference).map(CurrentResourceVersion::card)));
@@ -90,10 +93,11 @@ public final class BundleCardResolver {
      */
     static BundleCardResolver of(
             ResourceRepository resources,
+            OrganizationId self,
             Map<Integer, Item> items,
             Function<FhirReference, Optional<CurrentResourceVersion>> known,
             Optional<CardId> requestedCard) {
-        BundleCardResolver cards = new BundleCardResolver(resources, items, known, requestedCard);
+        BundleCardResolver cards = new BundleCardResolver(resources, self, items, known, requestedCard);
         requestedCard.ifPresent(cards::addPatientsOf);
         cards.resolve();
         requestedCard.ifPresent(cards::rejectOtherPeople);

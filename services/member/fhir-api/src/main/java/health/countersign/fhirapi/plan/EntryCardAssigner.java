@@ -35,6 +35,7 @@ final class EntryCardAssigner {
         this.matcher = matcher;
         this.cards = BundleCardResolver.of(
                 resources,
+                sender.caller().organization(),
                 plans.itemsOutsideDirectories(),
                 reference -> plans.findStored(reference).filter(stored -> !stored.isInDirectory()),
                 sender.card());

@@ -25,6 +25,7 @@ import health.countersign.store.entry.PendingEntryFinder;
 import health.countersign.store.entry.PendingEntryFinder.PendingEntry;
 import health.countersign.store.entry.ResourceKeyLookup;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.List;
 import java.util.Optional;
@@ -102,8 +103,8 @@ public final class PatientCardFinder {
         return Stream.of(source)
                 .filter(SourceResourceIdentity::isGlobal)
                 .flatMap(global -> new ResourceKeyLookup(session).withAlias(PATIENT, global.address()).stream())
-                .filter(stored -> !resources.isReadOnly(stored.card())
-                        && PatientUpdatePolicy.isNextVersion(resources.tree(stored), patient))
+                .filter(stored ->
+                        mayJoin(stored.card()) && PatientUpdatePolicy.isNextVersion(resources.tree(stored), patient))
                 .map(CurrentResourceVersion::card)
                 .findFirst();
     }
@@ -113,7 +114,11 @@ public final class PatientCardFinder {
         return keys.stream()
                 .flatMap(key -> search.apply(key).stream())
                 .distinct()
-                .filter(card -> !resources.isReadOnly(card));
+                .filter(this::mayJoin);
+    }
+
+    private boolean mayJoin(CardId card) {
+        return !resources.isReadOnly(card) && !new SiteCardTable(session).isHostedBy(self, card);
     }
 
     private static Set<String> identifiers(JsonNode patient) {

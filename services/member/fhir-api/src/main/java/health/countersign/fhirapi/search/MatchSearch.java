@@ -37,7 +37,7 @@ public record MatchSearch(
         List<SearchWarning> warnings =
                 new ArrayList<>(new SearchWarningFinder(session, access, visibility).of(PATIENT, ""));
         List<Person> people = new PersonMatchFinder(session)
-                .find(request.wanted(), access::allows).stream()
+                .find(request.wanted(), patient -> access.allows(patient) && access.isSearched(patient)).stream()
                         .filter(person ->
                                 !request.onlyCertainMatches() || person.match().grade() == MatchGrade.CERTAIN)
                         .toList();

@@ -150,6 +150,9 @@ public record ResourceSearch(
         access.allowedCards(type).ifPresent(cards -> filters.add(SearchPredicate.on(cards)));
         query.criteria().forEach(criterion -> filters.add(conditions.of(type, criterion)));
         Optional<Set<CardId>> named = cards(filters);
+        if (type.equals("Patient") && named.isEmpty() && !query.isUnfiltered()) {
+            filters.add(new SearchPredicate(access::isSearched, Optional.empty(), false));
+        }
         ChainedSearch chains = new ChainedSearch(resources, access, visibility, conditions);
         List<ChainedSearch.ChainPredicate> tests =
                 query.chains().stream().map(chain -> chains.of(type, chain)).toList();

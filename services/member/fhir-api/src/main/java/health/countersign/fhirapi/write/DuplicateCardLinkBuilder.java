@@ -37,7 +37,7 @@ final class DuplicateCardLinkBuilder {
         this.sites = new SiteCardTable(session);
         this.resources = new ResourceRepository(session);
         this.joined = new LinkedCardFinder(resources);
-        this.patientCandidates = new SubjectCardFinder(resources);
+        this.patientCandidates = new SubjectCardFinder(resources, self);
         this.self = self;
     }
 

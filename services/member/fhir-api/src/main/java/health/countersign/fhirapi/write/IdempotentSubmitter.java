@@ -15,6 +15,7 @@ import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.Submitter;
 import health.countersign.store.ProposalGroupFinder;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.ImportedCardTable;
 import health.countersign.store.proposal.IdempotencyKeyTable.DuplicateRequestException;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
@@ -136,13 +137,15 @@ final class IdempotentSubmitter {
                 .flatMap(index -> Optional.ofNullable(bundle.plan().conditions().get(index)).stream())
                 .toList();
         conditions.forEach(condition -> keys.put(DerivedIdempotencyKey.condition(condition), EMPTY));
-        BiConsumer<SqlSession, ChangeId> precondition =
-                (session, change) -> findProviderConflict(session, change, indexes)
-                        .or(() -> findConflict(session, conditions, indexes))
-                        .or(() -> findMergeConflict(session, change, indexes))
-                        .ifPresent(conflict -> {
-                            throw new Rollback(conflict);
-                        });
+        BiConsumer<SqlSession, ChangeId> precondition = (session, change) -> {
+            findProviderConflict(session, change, indexes)
+                    .or(() -> findConflict(session, conditions, indexes))
+                    .or(() -> findMergeConflict(session, change, indexes))
+                    .ifPresent(conflict -> {
+                        throw new Rollback(conflict);
+                    });
+            recordImportedCards(session, indexes);
+        };
         return Future.all(groups.stream()
                         .map(this::submission)
                         .map(citations::complete)
@@ -155,6 +158,16 @@ final class IdempotentSubmitter {
                         precondition,
                         deadlines))
                 .map(SubmitResult.Submitted::new);
+    }
+
+    /** The Patient of an import can be committed before its visits are signed, and would look like a registration. */
+    private void recordImportedCards(SqlSession session, List<Integer> indexes) {
+        if (bundle.sender().lenient() && bundle.request().kind() != Kind.SINGLE) {
+            indexes.stream()
+                    .map(bundle::write)
+                    .filter(RequestedResourceWrite::opens)
+                    .forEach(patient -> new ImportedCardTable(session).add(patient.card()));
+        }
     }
 
     /**

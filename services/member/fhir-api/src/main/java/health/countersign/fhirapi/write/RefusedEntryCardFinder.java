@@ -39,7 +39,7 @@ final class RefusedEntryCardFinder {
     RefusedEntryCardFinder(ResourceRepository resources, Sender sender) {
         this.resources = resources;
         this.sender = sender;
-        this.resolver = new NewResourceCardResolver(resources, this::findStored);
+        this.resolver = new NewResourceCardResolver(resources, sender.caller().organization(), this::findStored);
     }
 
     /** Adds a Patient of the batch, with the location in its response. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.OrganizationId;
 import health.countersign.fhirapi.SignedReferencesTest;
 import health.countersign.fhirapi.plan.BundleCardResolver.Item;
 import health.countersign.fhirapi.plan.ResourceToEntryConverter.ReceivedResource;
@@ -65,7 +66,11 @@ public class BundleCardResolverTest {
 
     public static BundleCardResolver cards(ResourceRepository resources, Map<Integer, Item> items) {
         return BundleCardResolver.of(
-                resources, items, reference -> SignedReferencesTest.resolve(resources, reference), Optional.empty());
+                resources,
+                new OrganizationId("hospital-a"),
+                items,
+                reference -> SignedReferencesTest.resolve(resources, reference),
+                Optional.empty());
     }
 
     public static Map<Integer, Item> items(String... resources) {

@@ -61,7 +61,10 @@ final class ErasedDataFingerprintTable {
                         .toList());
     }
 
-    /** Returns the cards from which data with any of these fingerprints was erased. */
+    /**
+     * Returns the cards from which data with any of these fingerprints was erased. A site gets only the cards that it
+     * had, so that it cannot learn of another provider's patients.
+     */
     Set<CardId> cardsWith(Collection<String> fingerprints) {
         return fingerprints.stream()
                 .flatMap(fingerprint -> session
@@ -70,6 +73,8 @@ final class ErasedDataFingerprintTable {
                                 row -> new CardId(row.getString(1)),
                                 hash(fingerprint))
                         .stream())
+                .filter(card -> session.site().stream()
+                        .allMatch(site -> contains(ErasedResourceFingerprints.heldBy(site, card))))
                 .collect(Collectors.toSet());
     }
 

@@ -2,6 +2,7 @@ package health.countersign.store.erased;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.SiteId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.engine.SqlSession;
@@ -91,6 +92,11 @@ public final class ErasedDataRegistry {
                         .distinct()
                         .map(SubjectFingerprints::ofName)
                         .toList());
+    }
+
+    /** Makes a card's tombstones apply to a site. The index of the sites' cards does not survive a rebuild. */
+    public void addSite(CardId card, SiteId site) {
+        table.add(card, List.of(ErasedResourceFingerprints.heldBy(site, card)));
     }
 
     /** Returns whether a normalized value identified a patient whose whole card has been erased. */

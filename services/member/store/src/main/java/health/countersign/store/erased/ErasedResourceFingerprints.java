@@ -3,6 +3,7 @@ package health.countersign.store.erased;
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.accounts.authorization.AuthorizationResources;
 import health.countersign.domain.CardId;
+import health.countersign.domain.SiteId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.Identifier;
 import health.countersign.rules.resource.CitableFieldPaths;
@@ -41,6 +42,11 @@ record ErasedResourceFingerprints(List<String> stored, List<String> probes) {
     /** Returns the fingerprint that records the erasure of a whole card. */
     static String wholeCard(CardId card) {
         return join("whole card", card.value());
+    }
+
+    /** Returns the fingerprint that records that a site had a card when data was erased from it. */
+    static String heldBy(SiteId site, CardId card) {
+        return join("site", site.value(), card.value());
     }
 
     /**

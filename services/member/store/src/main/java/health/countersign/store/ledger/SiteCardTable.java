@@ -52,17 +52,24 @@ public record SiteCardTable(SqlSession session) {
         return find(site, card).filter(Row::active).isPresent();
     }
 
+    /**
+     * Returns whether the reader is the host itself, and one of its sites has created the card. The host's searches and
+     * registrations skip such a card. Otherwise the site would get the host's entries without an admission.
+     */
+    public boolean isHostedBy(OrganizationId member, CardId card) {
+        return session.site().isEmpty() && creatorAt(member, card).isPresent();
+    }
+
+    private Optional<SiteId> creatorAt(OrganizationId host, CardId card) {
+        return of(card).stream()
+                .filter(row -> row.cause().isEmpty() && row.site().host().equals(host))
+                .map(Row::site)
+                .findFirst();
+    }
+
     /** Returns the participant that has created a committed card. */
     public Optional<Participant> opener(CardId card) {
-        return new CardTable(session)
-                .opener(card)
-                .map(member -> new Participant(
-                        member,
-                        of(card).stream()
-                                .filter(row -> row.cause().isEmpty()
-                                        && row.site().host().equals(member))
-                                .map(Row::site)
-                                .findFirst()));
+        return new CardTable(session).opener(card).map(member -> new Participant(member, creatorAt(member, card)));
     }
 
     /** Returns the site for which the author has signed a change. */

@@ -42,6 +42,7 @@ class ErasableTablesTest {
             "lanes",
             "link_review_start",
             "meta",
+            "imported_cards",
             "partial_cards",
             "patient_lookups",
             "revoked_admissions",
