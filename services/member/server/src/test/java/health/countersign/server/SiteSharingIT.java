@@ -121,8 +121,8 @@ class SiteSharingIT extends SiteTestBase {
     void importedPatientIsLookedUpOnlyAtHerNextVisit() {
         Person person = Person.next();
         addAllergy(register(SOUTH, person), PENICILLIN);
-        String bundle =
-                "{'resourceType':'Bundle','type':'batch','entry':[{'request':{'method':'POST','url':'Patient'},'resource':%s}]}";
+        String bundle = "{'resourceType':'Bundle','type':'batch','entry':[{'resource':%s,"
+                + "'request':{'method':'POST','url':'Patient'}}]}";
         succeed(await(consortium
                 .anonymous(HOST, HttpMethod.POST, "/fhir")
                 .putHeader("prefer", "wait=60, handling=lenient")

@@ -2,13 +2,16 @@ package health.countersign.member.admission;
 
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Section;
+import health.countersign.domain.SiteId;
 import health.countersign.member.access.FilteredPager;
 import health.countersign.store.audit.AuditAction;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.LoggedAccess;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.SiteCardTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,15 +42,19 @@ public record UnfollowedAdmissionFinder(SqlSession session) {
                 limit);
     }
 
-    /** The ledger shows who writes to the medical section of any card. */
+    /** The ledger shows which member writes to the medical section of any card. Only the content shows a site. */
     private boolean isUnfollowed(AuditLogTable.AccessEvent admission) {
         String[] words = admission.what().split(" ", -1);
         CommittedChangeTable changes = new CommittedChangeTable(session);
+        CardId own = new CardId(words[3]);
+        SiteCardTable sites = new SiteCardTable(session);
+        Optional<SiteId> site = sites.opener(own).flatMap(Participant::site);
         return changes.isCommitted(new ChangeId(words[1]))
-                && Stream.of(admission.card(), new CardId(words[3]))
+                && Stream.of(admission.card(), own)
                         .flatMap(changes::stream)
                         .map(change -> change.evidence().header())
                         .noneMatch(header -> header.section() == Section.MEDICAL
-                                && header.author().equals(admission.organization()));
+                                && header.author().equals(admission.organization())
+                                && sites.siteOf(ChangeId.of(header)).equals(site));
     }
 }

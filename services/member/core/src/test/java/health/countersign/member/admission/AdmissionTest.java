@@ -9,6 +9,7 @@ import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Handover;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.SharingTerm;
+import health.countersign.domain.SiteId;
 import health.countersign.member.InMemoryAmendments;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.link.IdentityWarning;
@@ -25,6 +26,7 @@ import health.countersign.store.entry.RemoteMatchTable.Row;
 import health.countersign.store.entry.RemoteMatchTable.State;
 import health.countersign.store.entry.SamePatientDecision;
 import health.countersign.store.ledger.LockedCardFinder;
+import health.countersign.store.ledger.SiteCardTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -288,6 +290,15 @@ class AdmissionTest extends AdmissionTestBase {
 
         assertThat(unfollowed(29)).isEmpty();
         assertThat(unfollowed(31)).containsExactly(AuditAction.ADMISSION);
+        exchangeKeys();
+        ProposalSubmitted ofSite = sign(SOUTH, first, visit("e0"));
+        commit(ofSite);
+        member(NORTH)
+                .run(session ->
+                        new SiteCardTable(session).onProposed(ofSite.proposal(), new SiteId(id(SOUTH), "west")));
+        assertThat(unfollowed(31))
+                .as("after care by one of the provider's sites")
+                .hasSize(1);
         write(SOUTH, second, visit("e1"));
         assertThat(unfollowed(31)).isEmpty();
     }

@@ -5,6 +5,7 @@ import static health.countersign.member.InMemoryConsortium.observation;
 import static health.countersign.processes.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ChangeRef;
@@ -14,6 +15,7 @@ import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Event.ProposalSubmitted;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Rejection;
+import health.countersign.domain.SiteId;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
@@ -21,10 +23,15 @@ import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.platform.tracing.LoopbackCollector;
 import health.countersign.platform.tracing.SpanIds;
 import health.countersign.platform.tracing.Tracer;
+import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.Site;
+import health.countersign.rules.resource.SiteAdmission;
 import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
+import health.countersign.store.content.Content;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.EntryTable.EntryVersion;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.AutoResubmissionTable.FailedProposal;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
@@ -40,6 +47,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how an organization resubmits its proposals that ended without being approved or refused. */
 @Tag("campaign")
@@ -78,6 +87,21 @@ class ResubmitterTest extends InMemoryConsortiumTestBase {
                 .satisfies(backoff -> assertThat(backoff)
                         .isGreaterThan(
                                 FailedProposalRetryScheduler.backoff(new FailedProposal(again.id(), 1, REVIEW_TIME))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void proposalOfASiteIsResubmittedOnlyWhileTheSiteHasTheCard(boolean isAdmitted) {
+        Site site = new Site(new SiteId(hospital.self().id(), "south"), "South");
+        Bytes admission =
+                Bytes.of(FhirJsonCodec.bytes(new SiteAdmission(site, CardId.random(), isAdmitted).resource()));
+        Proposal old = proposeRepeating("final");
+        hospital.run(session -> new SiteCardTable(session).onProposed(old, site.id()));
+        consortium.commit(hospital.sign(InMemoryConsortium.change(
+                card, new Content.Entry(Site.TYPE, SiteAdmission.entryId(site.id()), admission))));
+        end(expired(old));
+
+        assertThat(resubmit(old).isPresent()).isEqualTo(isAdmitted);
     }
 
     @Test
