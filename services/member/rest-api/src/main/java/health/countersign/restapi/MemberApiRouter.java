@@ -80,10 +80,7 @@ public record MemberApiRouter(
         ProposalStatusRenderer reports = context.reports();
         AccessAuditor auditor = context.auditor();
         mountCards(router, context);
-        new ChangeStatusLookupApi(self, store, new SubmittedChangeFinder(self, reports), auditor).mount(router);
-        new MessageReadApi(self, store, clock, auditor).mount(router);
-        new MessageErasureApi(self, store, clock).mount(router);
-        new MessageSearchKeyApi(self, store, auditor).mount(router);
+        mountMessages(router, context);
         amendmentApi().mount(router);
         new AmendmentActivationApi(self, store, amendments).mount(router);
         new LedgerCopyApi(self, store).mount(router);
@@ -101,6 +98,19 @@ public record MemberApiRouter(
     @Override
     public void mountForSite(Router router, SharedApiDependencies site) {
         mountCards(router, site);
+        mountMessages(router, site);
+    }
+
+    /** Mounts the routes with which a gateway follows, audits and erases its messages. */
+    private static void mountMessages(Router router, SharedApiDependencies member) {
+        LocalMember self = member.self();
+        StoreExecutor store = member.store();
+        AccessAuditor auditor = member.auditor();
+        new ChangeStatusLookupApi(self, store, new SubmittedChangeFinder(self, member.reports()), auditor)
+                .mount(router);
+        new MessageReadApi(self, store, member.clock(), auditor).mount(router);
+        new MessageErasureApi(self, store, member.clock()).mount(router);
+        new MessageSearchKeyApi(self, store, auditor).mount(router);
     }
 
     private void mountCards(Router router, SharedApiDependencies member) {

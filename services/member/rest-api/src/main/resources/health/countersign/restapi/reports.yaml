@@ -15,6 +15,9 @@ ChangeStatus:
     card: {$ref: "#/components/schemas/CardId"}
     section: {$ref: "#/components/schemas/Section"}
     author: {$ref: "#/components/schemas/OrganizationId"}
+    site:
+      description: The site for which `author` signed the change, if it is readable and not in a section with claims.
+      $ref: "#/components/schemas/ParticipantId"
     state: {$ref: "#/components/schemas/State"}
     final:
       type: boolean

@@ -41,6 +41,13 @@ final class SiteRoutes {
             GET /v1/proposals/:change/signatures
             GET /v1/possible-duplicates
             POST /v1/possible-duplicates/decisions
+            GET /v1/trace/:anything
+            POST /v1/message-erasures
+            POST /v1/message-gaps
+            POST /v1/message-reads
+            POST /v1/message-search-keys
+            POST /v1/message-warnings
+            POST /fhir/Patient/$check-erased
             POST /fhir
             GET POST PUT PATCH /fhir/:type
             POST /fhir/:type/_search

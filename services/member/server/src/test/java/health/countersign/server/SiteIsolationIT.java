@@ -55,6 +55,7 @@ class SiteIsolationIT extends SiteTestBase {
             String request = route.replace(":card", south.card())
                     .replace(":change", versionOf(observation))
                     .replace(":version", versionOf(observation))
+                    .replace(":anything", south.id())
                     .replace(":type", "Observation")
                     .replace(":id", route.contains("Binary") ? binary : type);
             requests.put(
@@ -90,6 +91,18 @@ class SiteIsolationIT extends SiteTestBase {
             case "/v1/cards/:card/import-gaps/dismissal" -> "{'gaps':['%s']}".formatted("0".repeat(64));
             case "/v1/possible-duplicates/decisions" ->
                 "{'cards':['%s','%s'],'decision':'same'}".formatted(east.card(), south.card());
+            case "/v1/message-erasures" -> "{'messages':[]}";
+            case "/v1/message-gaps" ->
+                "{'message':'m1','identifiers':['%s'],'changes':['%s'],'gaps':[]}"
+                        .formatted(person.ssn(), versionOf(observation));
+            case "/v1/message-reads" ->
+                "{'message':'m1','outbound':true,'identifiers':[],'patients':['%s'],'changes':[]}"
+                        .formatted(south.id());
+            case "/v1/message-search-keys" ->
+                "{'identifier':'http://hl7.org/fhir/sid/us-ssn|%s'}".formatted(person.ssn());
+            case "/v1/message-warnings" -> "{'entries':['Observation/%s']}".formatted(observation.getString("id"));
+            case "/fhir/Patient/$check-erased" ->
+                "{'resourceType':'Bundle','entry':[{'resource':%s}]}".formatted(person.patient());
             case "/fhir" ->
                 "{'resourceType':'Bundle','type':'batch','entry':[{'request':{'method':'GET','url':'Observation'}}]}";
             case "/fhir/Binary" -> "{'resourceType':'Binary','contentType':'text/plain','data':'eA=='}";

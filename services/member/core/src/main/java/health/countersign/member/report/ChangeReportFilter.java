@@ -58,6 +58,11 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
                 removeFindings(body);
             }
         }
+        if (!header.section().holdsClaims() && body.path("content").asText().equals(ContentState.OPEN.wire())) {
+            new SiteCardTable(access.session())
+                    .siteOf(ChangeId.of(header))
+                    .ifPresent(site -> body.put("site", site.value()));
+        }
         return Optional.of(report);
     }
 

@@ -21,11 +21,13 @@ import health.countersign.store.entry.ChangeLookup.IndexedChange;
 import health.countersign.store.entry.ChangeLookup.UncommittedEntry;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -48,6 +50,7 @@ public record SubmittedChangeFinder(LocalMember self, ProposalStatusRenderer rep
     private static final int MAX_DECRYPTED = 1_000;
 
     private static final String MESSAGE_PREFIX = "Message ";
+    private static final String HASH = "[0-9a-f]{64}";
 
     /**
      * The result of a search for changes: the JSON reports of the matching changes, and the cards that those changes
@@ -62,9 +65,7 @@ public record SubmittedChangeFinder(LocalMember self, ProposalStatusRenderer rep
     public TraceResult of(ResourceAccessPolicy access, String text) {
         SqlSession session = access.session();
         ChangeReportFilter filter = new ChangeReportFilter(self, access);
-        Matches found = text.matches("[0-9a-f]{64}")
-                ? new Matches(byHash(session, text), true)
-                : new Search(session, text).run();
+        Matches found = text.matches(HASH) ? new Matches(byHash(session, text), true) : new Search(session, text).run();
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         ArrayNode list = body.putArray("changes");
         Set<CardId> cards = new LinkedHashSet<>();
@@ -74,9 +75,7 @@ public record SubmittedChangeFinder(LocalMember self, ProposalStatusRenderer rep
                 .filter(report -> self.isInvolved(report.header()))
                 .toList();
         // A subscriber that was notified of a hidden change must not keep waiting for the report of that change.
-        if (all.stream()
-                .anyMatch(report -> ChangeId.of(report.header()).hex().equals(text)
-                        && report.body().path("final").asBoolean())) {
+        if (isSettled(session, all, text)) {
             body.put("settled", true);
         }
         all.stream().flatMap(report -> filter.apply(report).stream()).forEach(report -> {
@@ -85,6 +84,18 @@ public record SubmittedChangeFinder(LocalMember self, ProposalStatusRenderer rep
         });
         body.put("complete", found.isComplete() && found.changes().size() <= MAX_CHANGES);
         return new TraceResult(body, cards);
+    }
+
+    /** A site's feed is notified of all commits at its host, whose ids the site can also read on the ledger. */
+    private static boolean isSettled(SqlSession session, List<Report> found, String text) {
+        return found.stream()
+                        .anyMatch(report -> ChangeId.of(report.header()).hex().equals(text)
+                                && report.body().path("final").asBoolean())
+                || (session.site().isPresent()
+                        && text.matches(HASH)
+                        && session.asSite(Optional.empty(), all -> new ProposalTable(all).summary(new ChangeId(text)))
+                                .filter(summary -> summary.state() == ProposalState.COMMITTED)
+                                .isPresent());
     }
 
     private static List<ChangeId> byHash(SqlSession session, String hash) {

@@ -79,9 +79,12 @@ public record ImportGapTable(SqlSession session) {
                         .toList());
     }
 
-    /** Removes the gaps with the given origin from all cards. */
+    /** Removes the gaps with the given origin from all cards. A site removes only its own. */
     public void removeOrigin(Digest origin) {
-        session.update("DELETE FROM import_gaps WHERE origin = ?", origin.hex());
+        session.update(
+                "DELETE FROM import_gaps WHERE origin = ? AND id LIKE ?",
+                origin.hex(),
+                session.site().map(site -> site + " %").orElse("%"));
     }
 
     /** Removes all gaps of a card. */
